@@ -314,7 +314,7 @@ class ArchitectureTest {
                 .or()
                 .haveFullyQualifiedName("io.convoy.program.decide.ClusterAdmission")
                 .or()
-                .haveFullyQualifiedName("io.convoy.cassandra.planning.AddDatacenterPlan")
+                .haveFullyQualifiedName("io.convoy.cassandra.planning.AddDatacenterPlanBuilder")
                 .or()
                 .haveFullyQualifiedName("io.convoy.cassandra.streams.RebuildPlan")
                 .or()

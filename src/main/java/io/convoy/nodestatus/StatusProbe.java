@@ -6,7 +6,7 @@ import java.util.List;
 /** Reads the state of each node of a live cluster. A probe throws an exception if no node can be reached. */
 public interface StatusProbe {
 
-    boolean probes(Cluster cluster);
+    boolean supports(Cluster cluster);
 
-    List<ObservedNode> probe(Cluster cluster);
+    List<ObservedNode> observeNodes(Cluster cluster);
 }

@@ -48,7 +48,7 @@ class StatusProbeRunner {
     private void selectAndRunProbe(Cluster cluster) {
         Instant startedAt = evaluator.now();
         Optional<StatusProbe> probe =
-                probes.stream().filter(candidate -> candidate.probes(cluster)).findFirst();
+                probes.stream().filter(candidate -> candidate.supports(cluster)).findFirst();
         if (probe.isEmpty()) {
             evaluator.recordProbeFailure(
                     cluster,
@@ -65,7 +65,7 @@ class StatusProbeRunner {
     private void runProbe(Cluster cluster, Instant startedAt, StatusProbe probe) {
         List<ObservedNode> nodes;
         try {
-            nodes = probe.probe(cluster);
+            nodes = probe.observeNodes(cluster);
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy could not check cluster %s", cluster.name());
             evaluator.recordProbeFailure(cluster, startedAt, String.valueOf(e.getMessage()));

@@ -32,19 +32,19 @@ public class NodeDeletionGuard {
 
     /** Returns the outcome that currently prevents the step, or empty if its nodes may be deleted. */
     public Optional<Outcome> checkStep(RetireNodes step, StepContext context) {
-        return findFirstObstacle(step, check -> check.obstacle(context, step, step.nodes()))
+        return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, step.nodes()))
                 .or(() -> checkDrift(context))
                 .or(() -> findFirstObstacle(step, check -> check.withdrawal(context, step, step.nodes())));
     }
 
     /** Returns an outcome if the cluster still uses any of the given nodes of the step. */
     Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
-        return findFirstObstacle(step, check -> check.obstacle(context, step, nodes).or(() -> check.withdrawal(context, step, nodes)));
+        return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes).or(() -> check.withdrawal(context, step, nodes)));
     }
 
     private Optional<Outcome> findFirstObstacle(RetireNodes step, Function<NodeMembershipCheck, Optional<Outcome>> query) {
         return membershipChecks.stream()
-                .filter(membershipCheck -> membershipCheck.knows(step.software()))
+                .filter(membershipCheck -> membershipCheck.supportsSoftware(step.software()))
                 .flatMap(membershipCheck -> query.apply(membershipCheck).stream())
                 .findFirst();
     }

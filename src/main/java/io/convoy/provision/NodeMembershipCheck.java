@@ -14,7 +14,7 @@ import java.util.Optional;
 public interface NodeMembershipCheck {
 
     /** Returns whether this check handles clusters of the given software. */
-    boolean knows(String software);
+    boolean supportsSoftware(String software);
 
     /**
      * Reads the cluster and returns what must happen before these nodes may be deleted, or empty if they hold nothing
@@ -23,7 +23,7 @@ public interface NodeMembershipCheck {
      * @param step the step, all of whose nodes are about to be deleted
      * @param nodes the step's nodes to check
      */
-    Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes);
+    Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes);
 
     /**
      * Like {@link #findDeletionObstacle}, but for roles that end only with the process, such as voting or receiving new

@@ -59,7 +59,7 @@ public class FakeProbe implements StatusProbe {
     }
 
     @Override
-    public boolean probes(Cluster cluster) {
+    public boolean supports(Cluster cluster) {
         return isFake(cluster) || cluster.access().isPresent();
     }
 
@@ -68,7 +68,7 @@ public class FakeProbe implements StatusProbe {
     }
 
     @Override
-    public List<ObservedNode> probe(Cluster cluster) {
+    public List<ObservedNode> observeNodes(Cluster cluster) {
         awaitSpeech(cluster.name());
         if (!isFake(cluster) || unreachable.contains(cluster.name())) {
             throw new IllegalStateException("connection refused");

@@ -36,7 +36,7 @@ public final class NodeSwapPlanner implements Planner {
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster) {
+    public ChangePlan createPlan(String fleet, Cluster cluster) {
         Datacenter old = cluster.datacenters().get(0);
         Datacenter fresh = cluster.target().orElseThrow().datacenters().get(0).datacenter();
         Map<String, String> settings = new TreeMap<>(Provisioning.of(cluster).settings());
@@ -57,7 +57,7 @@ public final class NodeSwapPlanner implements Planner {
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster) {
+    public List<Fact> readFacts(Cluster cluster) {
         return List.of();
     }
 

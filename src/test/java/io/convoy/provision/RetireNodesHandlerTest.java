@@ -60,12 +60,12 @@ class RetireNodesHandlerTest {
     void eachNodeIsLookedAtAgainRightBeforeItGoes() {
         NodeMembershipCheck late = new Members() {
             @Override
-            public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+            public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 // Something comes to the second node while the first one is being discarded.
                 if (!there.contains("one")) {
                     members.add("two");
                 }
-                return super.obstacle(context, step, nodes);
+                return super.findDeletionObstacle(context, step, nodes);
             }
         };
 
@@ -188,12 +188,12 @@ class RetireNodesHandlerTest {
     private class Members implements NodeMembershipCheck {
 
         @Override
-        public boolean knows(String software) {
+        public boolean supportsSoftware(String software) {
             return software.equals("cassandra");
         }
 
         @Override
-        public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+        public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
             asked.add(String.join("+", nodes.stream().map(PlannedNode::name).toList()));
             return nodes.stream()
                     .filter(node -> members.contains(node.name()))

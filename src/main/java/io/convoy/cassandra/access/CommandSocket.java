@@ -25,29 +25,29 @@ final class CommandSocket extends Socket {
         thread.setDaemon(true);
         return thread;
     });
-    private static final int LONGEST_COMPLAINT = 500;
+    private static final int MAX_ERROR_BYTES = 500;
 
-    private final String name;
+    private final String commandName;
     private final Process process;
-    private final InputStream answers;
-    private final OutputStream questions;
-    private volatile int patienceMillis;
+    private final InputStream input;
+    private final OutputStream output;
+    private volatile int readTimeoutMillis;
 
-    CommandSocket(String name, Process process) {
-        this.name = name;
+    CommandSocket(String commandName, Process process) {
+        this.commandName = commandName;
         this.process = process;
-        this.answers = new Answers(process.getInputStream());
-        this.questions = new Questions(process.getOutputStream());
+        this.input = new ProcessInputStream(process.getInputStream());
+        this.output = new ProcessOutputStream(process.getOutputStream());
     }
 
     @Override
     public InputStream getInputStream() {
-        return answers;
+        return input;
     }
 
     @Override
     public OutputStream getOutputStream() {
-        return questions;
+        return output;
     }
 
     @Override
@@ -62,25 +62,25 @@ final class CommandSocket extends Socket {
 
     @Override
     public synchronized void close() {
-        end();
+        destroyProcess();
     }
 
     /**
      * Ends the process and its descendants. A surviving descendant would hold the pipes open and block their readers.
      */
-    private void end() {
+    private void destroyProcess() {
         process.descendants().forEach(ProcessHandle::destroy);
         process.destroy();
     }
 
     @Override
     public synchronized void setSoTimeout(int millis) {
-        patienceMillis = millis;
+        readTimeoutMillis = millis;
     }
 
     @Override
     public synchronized int getSoTimeout() {
-        return patienceMillis;
+        return readTimeoutMillis;
     }
 
     @Override
@@ -94,60 +94,60 @@ final class CommandSocket extends Socket {
     }
 
     /** Reads the process's output. A pipe has no read timeout, so the timeout is enforced by ending the process. */
-    private final class Answers extends FilterInputStream {
+    private final class ProcessInputStream extends FilterInputStream {
 
-        Answers(InputStream pipe) {
+        ProcessInputStream(InputStream pipe) {
             super(pipe);
         }
 
         @Override
         public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            byte[] singleByte = new byte[1];
+            return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xff;
         }
 
         @Override
-        public int read(byte[] bytes, int from, int length) throws IOException {
-            int patience = patienceMillis;
-            if (patience == 0 || available() > 0) {
-                return checked(super.read(bytes, from, length));
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            int timeoutMillis = readTimeoutMillis;
+            if (timeoutMillis == 0 || available() > 0) {
+                return checkEndOfStream(super.read(bytes, offset, length));
             }
-            AtomicBoolean late = new AtomicBoolean();
-            Runnable giveUp = () -> {
-                late.set(true);
-                end();
+            AtomicBoolean hasTimedOut = new AtomicBoolean();
+            Runnable onTimeout = () -> {
+                hasTimedOut.set(true);
+                destroyProcess();
             };
-            Future<?> end = TIMER.schedule(giveUp, patience, TimeUnit.MILLISECONDS);
-            int read = super.read(bytes, from, length);
-            if (read < 0 && late.get()) {
+            Future<?> timeoutTask = TIMER.schedule(onTimeout, timeoutMillis, TimeUnit.MILLISECONDS);
+            int bytesRead = super.read(bytes, offset, length);
+            if (bytesRead < 0 && hasTimedOut.get()) {
                 throw new SocketTimeoutException(
-                        "Nothing came through the command '" + name + "' for " + patience + " ms");
+                        "Nothing came through the command '" + commandName + "' for " + timeoutMillis + " ms");
             }
-            end.cancel(false);
-            return checked(read);
+            timeoutTask.cancel(false);
+            return checkEndOfStream(bytesRead);
         }
 
-        private int checked(int read) throws IOException {
-            if (read < 0) {
-                complain();
+        private int checkEndOfStream(int bytesRead) throws IOException {
+            if (bytesRead < 0) {
+                throwIfErrorOutput();
             }
-            return read;
+            return bytesRead;
         }
     }
 
-    private final class Questions extends FilterOutputStream {
+    private final class ProcessOutputStream extends FilterOutputStream {
 
-        Questions(OutputStream pipe) {
+        ProcessOutputStream(OutputStream pipe) {
             super(pipe);
         }
 
         @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
+        public void write(byte[] bytes, int offset, int length) throws IOException {
             try {
-                out.write(bytes, from, length);
+                out.write(bytes, offset, length);
                 out.flush();
             } catch (IOException e) {
-                complain();
+                throwIfErrorOutput();
                 throw e;
             }
         }
@@ -157,17 +157,17 @@ final class CommandSocket extends Socket {
      * Throws the process's error output as an exception, if there is any. Only the available bytes are read, because a
      * background descendant may keep the stream open forever.
      */
-    private void complain() throws IOException {
+    private void throwIfErrorOutput() throws IOException {
         try {
             boolean unused = process.waitFor(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         InputStream errors = process.getErrorStream();
-        int said = Math.min(LONGEST_COMPLAINT, errors.available());
-        String complaint = new String(errors.readNBytes(said), StandardCharsets.UTF_8).strip();
-        if (!complaint.isEmpty()) {
-            throw new CommandEndedException("The command '" + name + "' ended: " + complaint);
+        int errorLength = Math.min(MAX_ERROR_BYTES, errors.available());
+        String errorText = new String(errors.readNBytes(errorLength), StandardCharsets.UTF_8).strip();
+        if (!errorText.isEmpty()) {
+            throw new CommandEndedException("The command '" + commandName + "' ended: " + errorText);
         }
     }
 }

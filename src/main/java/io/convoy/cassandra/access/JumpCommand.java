@@ -13,34 +13,34 @@ import java.util.List;
  * @param arguments the program and its arguments, with the placeholders {@code {address}}, {@code {port}} and {@code
  *     {cluster}}
  */
-public record JumpCommand(String name, List<String> words) {
+public record JumpCommand(String name, List<String> arguments) {
 
     public JumpCommand {
-        words = List.copyOf(words);
+        arguments = List.copyOf(arguments);
     }
 
     public static JumpCommand parse(String name, String template) {
-        List<String> words = Arrays.stream(template.strip().split("\\s+")).toList();
+        List<String> arguments = Arrays.stream(template.strip().split("\\s+")).toList();
         if (!template.contains("{port}")) {
             throw new IllegalArgumentException("The command '" + name
                     + "' does not say where {port} stands: JMX uses a second port that the node chooses");
         }
-        return new JumpCommand(name, words);
+        return new JumpCommand(name, arguments);
     }
 
     /**
      * Returns a socket factory that tunnels to the node. No shell is involved, so a value from the inventory always
      * stays within one argument.
      */
-    public HostSockets to(String cluster, String address) {
-        return port -> open(words.stream()
-                .map(word -> word.replace("{cluster}", cluster)
+    public HostSockets createTunnel(String cluster, String address) {
+        return port -> startProcess(arguments.stream()
+                .map(argument -> argument.replace("{cluster}", cluster)
                         .replace("{address}", Endpoint.normalizeHost(address))
                         .replace("{port}", Integer.toString(port)))
                 .toList());
     }
 
-    private Socket open(List<String> command) throws java.io.IOException {
+    private Socket startProcess(List<String> command) throws java.io.IOException {
         return new CommandSocket(name, new ProcessBuilder(command).start());
     }
 }

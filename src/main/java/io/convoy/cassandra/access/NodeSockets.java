@@ -14,31 +14,31 @@ import javax.net.ssl.SSLSocket;
  *
  * @param transport opens the underlying unencrypted sockets, directly or through a tunnel
  */
-public record NodeSockets(Listener listener, HostSockets way, TlsContexts contexts) implements HostSockets {
+public record NodeSockets(NodeListener listener, HostSockets transport, TlsContexts tlsContexts) implements HostSockets {
 
     @Override
     public Socket open(int port) throws IOException {
         if (listener.tls().isEmpty()) {
-            return way.open(port);
+            return transport.open(port);
         }
-        SSLContext context = context(listener.tls().get());
-        return encrypted(way.open(port), context, listener.tls().get().checksNames());
+        SSLContext context = createSslContext(listener.tls().get());
+        return upgradeToTls(transport.open(port), context, listener.tls().get().checksNames());
     }
 
     /**
      * Returns the TLS context for the key store and trust store in the inventory. The exception names the store that is
      * unusable, and why.
      */
-    public SSLContext context(Tls tls) throws IOException {
+    public SSLContext createSslContext(Tls tls) throws IOException {
         try {
-            return contexts.getContext(tls);
+            return tlsContexts.getContext(tls);
         } catch (TlsContexts.UnusableStoreException e) {
-            throw new IOException(listener.place() + "." + e.getMessage());
+            throw new IOException(listener.inventoryPath() + "." + e.getMessage());
         }
     }
 
     /** Performs the TLS handshake on a plain socket, and closes the socket if the handshake fails. */
-    SSLSocket encrypted(Socket plain, SSLContext context, boolean checksNames) throws IOException {
-        return new TlsSockets(way, listener.endpoint().host(), context, checksNames).startTls(plain);
+    SSLSocket upgradeToTls(Socket plainSocket, SSLContext context, boolean validatesHostname) throws IOException {
+        return new TlsSockets(transport, listener.endpoint().host(), context, validatesHostname).startTls(plainSocket);
     }
 }

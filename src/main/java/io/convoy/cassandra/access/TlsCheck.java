@@ -13,21 +13,21 @@ import javax.net.ssl.X509TrustManager;
 /** Probes whether a port uses TLS as the inventory specifies. No application data is sent on these connections. */
 final class TlsCheck {
 
-    private static final int SHORT_MILLIS = 1_000;
+    private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
     private TlsCheck() {}
 
     /**
      * Returns normally if the port's encryption matches the inventory, and otherwise throws the cause of the mismatch.
      */
-    static void of(NodeSockets sockets) throws IOException {
+    static void verifyEncryption(NodeSockets sockets) throws IOException {
         int port = sockets.listener().endpoint().port();
         if (sockets.listener().tls().isEmpty()) {
             expectNoTls(sockets, port);
             return;
         }
         try (Socket socket = sockets.open(port)) {
-            socket.setSoTimeout(SHORT_MILLIS);
+            socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
             // With TLS 1.3, a node reports a rejected client certificate only after the handshake.
             int unused = socket.getInputStream().read();
         } catch (SocketTimeoutException e) {
@@ -36,10 +36,10 @@ final class TlsCheck {
     }
 
     private static void expectNoTls(NodeSockets sockets, int port) throws IOException {
-        Socket plain = sockets.way().open(port);
-        plain.setSoTimeout(SHORT_MILLIS);
+        Socket plainSocket = sockets.transport().open(port);
+        plainSocket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
         try {
-            sockets.encrypted(plain, credulous(), false).close();
+            sockets.upgradeToTls(plainSocket, createTrustAllContext(), false).close();
             throw new TlsExpectedException();
         } catch (SSLException e) {
             if (String.valueOf(e.getMessage()).contains("Received fatal alert")) {
@@ -51,25 +51,25 @@ final class TlsCheck {
     }
 
     /** Creates a context that trusts every certificate. The probe only needs to know whether the port uses TLS. */
-    private static SSLContext credulous() {
+    private static SSLContext createTrustAllContext() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new Credulous()}, null);
+            context.init(null, new TrustManager[] {new TrustAllManager()}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static final class Credulous implements X509TrustManager {
+    private static final class TrustAllManager implements X509TrustManager {
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authentication) {
+        public void checkClientTrusted(X509Certificate[] chain, String authType) {
             // This method is never called, because Convoy is the client.
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authentication) {
+        public void checkServerTrusted(X509Certificate[] chain, String authType) {
             // Every certificate is accepted.
         }
 

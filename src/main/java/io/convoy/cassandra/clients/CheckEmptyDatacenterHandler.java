@@ -47,80 +47,80 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
     @Override
     public Outcome advance(CheckEmptyDatacenter step, StepContext context) {
         String datacenter = step.datacenter();
-        ClientSample sample = sampler.sample(context.cluster(), datacenter, context.now());
+        ClientSample sample = sampler.sampleDatacenter(context.cluster(), datacenter, context.now());
         if (!sample.unreadLiveNodes().isEmpty()) {
-            return ClientMessages.cannotRead(sample.unreadLiveNodes());
+            return ClientMessages.blockOnUnreadNodes(sample.unreadLiveNodes());
         }
-        FillingDatacenter filling = new FillingDatacenter(datacenter, context);
+        NewDatacenterClientTracker tracker = new NewDatacenterClientTracker(datacenter, context);
         // A later batch of keyspaces follows the comparison of the first batch, so the counters may include Convoy's
         // own reads.
         ClientActivity.OwnReads ownReads =
                 step.followsComparison() ? ClientActivity.OwnReads.POSSIBLE : ClientActivity.OwnReads.NONE;
-        ClientLog earlier = filling.openLog().acknowledge(datacenter, context);
-        ClientActivity activity = earlier.compare(sample, ownReads, context);
-        Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(earlier, sample, activity, context);
+        ClientActivityLog previousLog = tracker.findOrCreateLog().clearAlertIfWaived(datacenter, context);
+        ClientActivity activity = previousLog.computeActivity(sample, ownReads, context);
+        Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(previousLog, sample, activity, context);
         // A client's first requests cannot be distinguished from its login, so they raise an alert only until the
         // client has been identified.
-        ClientLog log = senders.isEmpty()
-                ? earlier.add(sample, activity, activity.hasUnknownSender())
-                : earlier.withoutAlert().add(sample, activity, false);
-        filling.keep(log);
+        ClientActivityLog log = senders.isEmpty()
+                ? previousLog.addSample(sample, activity, activity.hasUnknownSender())
+                : previousLog.withoutAlert().addSample(sample, activity, false);
+        tracker.saveLog(log);
 
         String summary = "Clients send requests to " + datacenter
                 + ", which has no data yet. Once it has replicas, their reads would miss" + " rows without an error";
-        return StepObjections.raise(context, summary, filling.listObjections(log, senders::contains), ClientTimes.POLL)
+        return StepObjections.raise(context, summary, tracker.listObjections(log, senders::contains), ClientCheckIntervals.POLL_INTERVAL)
                 .or(() -> awaitQuiet(datacenter, log))
                 .or(() -> awaitDrivers(step, log, context))
-                .orElseGet(() -> done(datacenter, log));
+                .orElseGet(() -> toDoneOutcome(datacenter, log));
     }
 
     /** Returns the connected clients that are not waived and that are sending requests or have sent some before. */
     private static Set<String> listSenders(
-            ClientLog earlier, ClientSample sample, ClientActivity activity, StepContext context) {
+            ClientActivityLog previousLog, ClientSample sample, ClientActivity activity, StepContext context) {
         return sample.clients()
-                .filter(client -> activity.workingClients().contains(client.name()) || earlier.hasWorked(client.name()))
+                .filter(client -> activity.activeClients().contains(client.name()) || previousLog.hasSentRequests(client.name()))
                 .filter(client -> !StepObjections.isWaived(context, client.waiverName()))
                 .map(ConnectedClient::name)
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<Outcome> awaitQuiet(String datacenter, ClientLog log) {
+    private static Optional<Outcome> awaitQuiet(String datacenter, ClientActivityLog log) {
         return log.lastRequest()
-                .filter(ignored -> log.quietFor().compareTo(ClientTimes.SHORT_QUIET) < 0)
+                .filter(ignored -> log.quietDuration().compareTo(ClientCheckIntervals.SHORT_QUIET_PERIOD) < 0)
                 .map(ignored -> Outcome.waiting(
                         "Requests have reached " + datacenter + "; waits until none has for "
-                                + DurationText.format(ClientTimes.SHORT_QUIET),
-                        ClientTimes.POLL));
+                                + DurationText.format(ClientCheckIntervals.SHORT_QUIET_PERIOD),
+                        ClientCheckIntervals.POLL_INTERVAL));
     }
 
-    private Optional<Outcome> awaitDrivers(CheckEmptyDatacenter step, ClientLog log, StepContext context) {
-        Duration watched = Duration.between(log.begun(), context.now());
-        Duration needed = step.followsLoginRepair() ? reconnectWait : Duration.ZERO;
-        if (watched.compareTo(needed) >= 0) {
+    private Optional<Outcome> awaitDrivers(CheckEmptyDatacenter step, ClientActivityLog log, StepContext context) {
+        Duration elapsed = Duration.between(log.begun(), context.now());
+        Duration requiredWait = step.followsLoginRepair() ? reconnectWait : Duration.ZERO;
+        if (elapsed.compareTo(requiredWait) >= 0) {
             return Optional.empty();
         }
-        List<String> awaited = sampler.listClientsOutside(context.cluster(), step.datacenter()).stream()
+        List<String> awaitedClients = sampler.listClientsOutside(context.cluster(), step.datacenter()).stream()
                 .filter(client -> client.mayUseAllDatacenters() && !client.isTool())
                 .filter(client -> !StepObjections.isWaived(context, client.waiverName()))
                 .map(ConnectedClient::name)
                 .distinct()
                 .sorted()
                 .toList();
-        return awaited.isEmpty()
+        return awaitedClients.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Outcome.waiting(
-                        "Watches for " + DurationText.format(needed) + " whether " + ClientMessages.listFirst(awaited)
+                        "Watches for " + DurationText.format(requiredWait) + " whether " + ClientMessages.joinFirstItems(awaitedClients)
                                 + " will use " + step.datacenter()
                                 + ": a driver tries a node again only some time after it refused the login",
-                        ClientTimes.POLL));
+                        ClientCheckIntervals.POLL_INTERVAL));
     }
 
-    private static Outcome done(String datacenter, ClientLog log) {
-        String nodes = "The " + Plurals.format(log.latest().nodes().size(), "node") + " of " + datacenter
+    private static Outcome toDoneOutcome(String datacenter, ClientActivityLog log) {
+        String sentenceStart = "The " + Plurals.format(log.latest().nodes().size(), "node") + " of " + datacenter
                 + " that could be read counted ";
         return Outcome.done(log.lastRequest()
-                .map(last -> nodes + "requests for " + ClientMessages.listRequests(log.requests()) + ", and none since "
-                        + DurationText.formatInstant(last))
-                .orElse(nodes + "no request of an application that is not waived"));
+                .map(lastRequest -> sentenceStart + "requests for " + ClientMessages.formatRequestCounts(log.requests()) + ", and none since "
+                        + DurationText.formatInstant(lastRequest))
+                .orElse(sentenceStart + "no request of an application that is not waived"));
     }
 }

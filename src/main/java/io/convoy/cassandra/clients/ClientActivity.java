@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 record ClientActivity(
         Map<String, Long> requests,
-        Set<String> workingClients,
+        Set<String> activeClients,
         boolean hasUnknownSender,
         Set<String> restartedNodes,
         Set<String> comparedTables) {
@@ -57,7 +57,7 @@ record ClientActivity(
 
     ClientActivity {
         requests = Collections.unmodifiableMap(new TreeMap<>(requests));
-        workingClients = Collections.unmodifiableSet(new TreeSet<>(workingClients));
+        activeClients = Collections.unmodifiableSet(new TreeSet<>(activeClients));
         restartedNodes = Collections.unmodifiableSet(new TreeSet<>(restartedNodes));
         comparedTables = Set.copyOf(comparedTables);
     }
@@ -72,66 +72,66 @@ record ClientActivity(
      * @param underComparison the tables from which an earlier comparison may still be reading single rows
      */
     static ClientActivity between(
-            ClientSample earlier,
-            ClientSample now,
+            ClientSample previousSample,
+            ClientSample currentSample,
             OwnReads ownReads,
             Set<String> underComparison,
             Predicate<ConnectedClient> isWaived) {
-        List<NodeInterval> intervals = now.nodes().entrySet().stream()
-                .map(node -> NodeInterval.of(node.getKey(), earlier, node.getValue()))
+        List<NodeInterval> intervals = currentSample.nodes().entrySet().stream()
+                .map(node -> NodeInterval.of(node.getKey(), previousSample, node.getValue()))
                 .toList();
 
-        Set<String> scanned = new HashSet<>();
+        Set<String> scannedTables = new HashSet<>();
         if (ownReads == OwnReads.POSSIBLE) {
             for (NodeInterval node : intervals) {
-                scanned.addAll(node.increase(NodeSample::scans).keySet());
-                node.increase(NodeSample::reads).keySet().stream()
+                scannedTables.addAll(node.computeIncrease(NodeSample::scans).keySet());
+                node.computeIncrease(NodeSample::reads).keySet().stream()
                         .filter(underComparison::contains)
-                        .forEach(scanned::add);
+                        .forEach(scannedTables::add);
             }
         }
-        Set<String> prepared = new TreeSet<>();
+        Set<String> preparedKeyspaces = new TreeSet<>();
         intervals.forEach(
-                node -> prepared.addAll(node.increase(NodeSample::prepares).keySet()));
+                node -> preparedKeyspaces.addAll(node.computeIncrease(NodeSample::prepares).keySet()));
 
         Map<String, Long> requests = new TreeMap<>();
-        Set<String> working = new TreeSet<>();
+        Set<String> activeSenders = new TreeSet<>();
         boolean hasUnknownSender = false;
         for (NodeInterval node : intervals) {
-            List<String> senders = node.listWorking(isWaived.negate(), 0);
+            List<String> senders = node.listActiveClients(isWaived.negate(), 0);
             boolean hasBusyClient =
-                    !node.listWorking(isWaived.negate(), METADATA_MESSAGES).isEmpty();
-            Map<String, Long> counted = node.countRequests(hasBusyClient ? Set.of() : scanned, prepared);
-            long total = counted.values().stream().mapToLong(Long::longValue).sum();
+                    !node.listActiveClients(isWaived.negate(), METADATA_MESSAGES).isEmpty();
+            Map<String, Long> nodeRequests = node.countRequests(hasBusyClient ? Set.of() : scannedTables, preparedKeyspaces);
+            long total = nodeRequests.values().stream().mapToLong(Long::longValue).sum();
             if (total > (senders.isEmpty() ? REQUESTS_PER_MESSAGE * node.countMessages(isWaived) : 0)) {
-                counted.forEach((table, count) -> requests.merge(table, count, Long::sum));
-                working.addAll(senders);
+                nodeRequests.forEach((table, count) -> requests.merge(table, count, Long::sum));
+                activeSenders.addAll(senders);
                 hasUnknownSender |= senders.isEmpty() && !node.hasLostClient();
             }
         }
-        Set<String> restarted = intervals.stream()
+        Set<String> restartedAddresses = intervals.stream()
                 .filter(NodeInterval::isRestarted)
                 .map(NodeInterval::address)
                 .collect(Collectors.toSet());
-        return new ClientActivity(requests, working, hasUnknownSender, restarted, scanned);
+        return new ClientActivity(requests, activeSenders, hasUnknownSender, restartedAddresses, scannedTables);
     }
 
-    private record NodeInterval(String address, NodeSample before, NodeSample now, boolean isRestarted) {
+    private record NodeInterval(String address, NodeSample before, NodeSample after, boolean isRestarted) {
 
-        static NodeInterval of(String address, ClientSample earlier, NodeSample now) {
-            NodeSample before = earlier.nodes().get(address);
-            boolean isRestarted = before != null && before.startMillis() != now.startMillis();
-            return new NodeInterval(address, before == null || isRestarted ? now.atStart() : before, now, isRestarted);
+        static NodeInterval of(String address, ClientSample previousSample, NodeSample currentSample) {
+            NodeSample before = previousSample.nodes().get(address);
+            boolean isRestarted = before != null && before.startMillis() != currentSample.startMillis();
+            return new NodeInterval(address, before == null || isRestarted ? currentSample.withZeroCounters() : before, currentSample, isRestarted);
         }
 
         Map<String, Long> countRequests(Set<String> tablesWithOwnReads, Set<String> preparedKeyspaces) {
-            Map<String, Long> requests = increase(NodeSample::reads);
-            increase(NodeSample::scans).forEach((table, count) -> requests.merge(table, count, Long::sum));
+            Map<String, Long> requests = computeIncrease(NodeSample::reads);
+            computeIncrease(NodeSample::scans).forEach((table, count) -> requests.merge(table, count, Long::sum));
             requests.keySet().removeAll(tablesWithOwnReads);
-            increase(NodeSample::writes).forEach((table, count) -> requests.merge(table, count, Long::sum));
-            long conditional = now.conditionalWrites() - before.conditionalWrites();
-            if (requests.isEmpty() && conditional > 0 && !preparedKeyspaces.isEmpty()) {
-                requests.put("transactions in " + String.join(" or ", preparedKeyspaces), conditional);
+            computeIncrease(NodeSample::writes).forEach((table, count) -> requests.merge(table, count, Long::sum));
+            long conditionalWrites = after.conditionalWrites() - before.conditionalWrites();
+            if (requests.isEmpty() && conditionalWrites > 0 && !preparedKeyspaces.isEmpty()) {
+                requests.put("transactions in " + String.join(" or ", preparedKeyspaces), conditionalWrites);
             }
             return requests;
         }
@@ -140,29 +140,29 @@ record ClientActivity(
          * Returns the increase of each counter that changed. A counter that decreased belongs to a table that was
          * dropped and recreated, so its whole value is new.
          */
-        Map<String, Long> increase(Function<NodeSample, Map<String, Long>> counters) {
+        Map<String, Long> computeIncrease(Function<NodeSample, Map<String, Long>> counters) {
             Map<String, Long> increase = new TreeMap<>();
-            counters.apply(now).forEach((name, count) -> {
-                long earlier = counters.apply(before).getOrDefault(name, 0L);
-                if (count != earlier) {
-                    increase.put(name, count < earlier ? count : count - earlier);
+            counters.apply(after).forEach((name, count) -> {
+                long previousCount = counters.apply(before).getOrDefault(name, 0L);
+                if (count != previousCount) {
+                    increase.put(name, count < previousCount ? count : count - previousCount);
                 }
             });
             return increase;
         }
 
-        List<String> listWorking(Predicate<ConnectedClient> filter, long toleratedMessages) {
-            Duration length = Duration.between(before.taken(), now.taken());
-            return now.clients().stream()
+        List<String> listActiveClients(Predicate<ConnectedClient> filter, long toleratedMessages) {
+            Duration intervalLength = Duration.between(before.taken(), after.taken());
+            return after.clients().stream()
                     .filter(client -> !client.isTool() && filter.test(client))
                     .filter(client ->
-                            client.extraMessagesSince(before.findClient(client.name()), length) > toleratedMessages)
+                            client.extraMessagesSince(before.findClient(client.name()), intervalLength) > toleratedMessages)
                     .map(ConnectedClient::name)
                     .toList();
         }
 
         long countMessages(Predicate<ConnectedClient> filter) {
-            return now.clients().stream()
+            return after.clients().stream()
                     .filter(filter)
                     .mapToLong(client -> client.messagesSince(before.findClient(client.name())))
                     .sum();
@@ -173,10 +173,10 @@ record ClientActivity(
          * before it did.
          */
         boolean hasLostClient() {
-            return before.clients().stream().filter(client -> !client.isTool()).anyMatch(client -> now.findClient(
+            return before.clients().stream().filter(client -> !client.isTool()).anyMatch(client -> after.findClient(
                             client.name())
-                    .filter(still ->
-                            still.connections() >= client.connections() && still.messages() >= client.messages())
+                    .filter(currentClient ->
+                            currentClient.connections() >= client.connections() && currentClient.messages() >= client.messages())
                     .isEmpty());
         }
     }

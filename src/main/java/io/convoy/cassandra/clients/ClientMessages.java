@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** The message texts that the client checks share. */
 final class ClientMessages {
 
-    static final String METHOD =
+    static final String MEASUREMENT_METHOD =
             "Each node's connections (system_views.clients) and its cumulative counters of coordinated requests for"
                     + " the tables of applications (system_views.coordinator_*_latency), compared between samples.";
 
@@ -18,12 +18,12 @@ final class ClientMessages {
             "Convoy's comparison scans tables too. From a scan of a table until it has had no read for two minutes, its reads count only if a"
                     + " client was connected at a sample and had sent far more than heartbeats. Writes always count.";
 
-    private static final int MOST_LISTED = 5;
+    private static final int MAX_LISTED_ITEMS = 5;
 
     private ClientMessages() {}
 
     /** Returns driver-specific advice on how to restrict a client to one datacenter. */
-    static String advise(ConnectedClient client, String datacenter) {
+    static String advisePinning(ConnectedClient client, String datacenter) {
         return switch (ClientDriver.of(client.driver())) {
             case GOCQL -> "Give it DCAwareRoundRobinPolicy and a HostFilter (DataCentreHostFilter) for " + datacenter;
             case UNNAMED ->
@@ -32,23 +32,23 @@ final class ClientMessages {
         };
     }
 
-    static String listFirst(Collection<String> items) {
-        String first = items.stream().limit(MOST_LISTED).collect(Collectors.joining(", "));
-        return items.size() <= MOST_LISTED ? first : first + " and " + (items.size() - MOST_LISTED) + " more";
+    static String joinFirstItems(Collection<String> items) {
+        String firstItems = items.stream().limit(MAX_LISTED_ITEMS).collect(Collectors.joining(", "));
+        return items.size() <= MAX_LISTED_ITEMS ? firstItems : firstItems + " and " + (items.size() - MAX_LISTED_ITEMS) + " more";
     }
 
     /** Formats request counts by table, for example {@code shop.orders (12), shop.carts (3)}. */
-    static String listRequests(Map<String, Long> requests) {
-        return listFirst(new TreeMap<>(requests)
+    static String formatRequestCounts(Map<String, Long> requests) {
+        return joinFirstItems(new TreeMap<>(requests)
                 .entrySet().stream()
                         .map(table -> table.getKey() + " (" + table.getValue() + ")")
                         .toList());
     }
 
-    static Outcome cannotRead(Map<String, String> nodes) {
+    static Outcome blockOnUnreadNodes(Map<String, String> reasonsByNode) {
         return new Outcome.Blocked(
-                "Convoy cannot tell which clients use " + String.join(", ", nodes.keySet()) + ": "
-                        + String.join("; ", nodes.values()) + ". Start the node, or stop its process permanently",
-                ClientTimes.POLL);
+                "Convoy cannot tell which clients use " + String.join(", ", reasonsByNode.keySet()) + ": "
+                        + String.join("; ", reasonsByNode.values()) + ". Start the node, or stop its process permanently",
+                ClientCheckIntervals.POLL_INTERVAL);
     }
 }

@@ -33,18 +33,18 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
      * Returns a copy that keeps the previous counters of the nodes that could not be read, so that a later sample
      * covers the gap.
      */
-    ClientSample completedFrom(ClientSample earlier) {
-        Map<String, NodeSample> all = new TreeMap<>(earlier.nodes);
-        all.keySet().retainAll(unread.keySet());
-        all.putAll(nodes);
-        return new ClientSample(taken, all, unread, down);
+    ClientSample fillUnreadNodesFrom(ClientSample previousSample) {
+        Map<String, NodeSample> mergedNodes = new TreeMap<>(previousSample.nodes);
+        mergedNodes.keySet().retainAll(unread.keySet());
+        mergedNodes.putAll(nodes);
+        return new ClientSample(taken, mergedNodes, unread, down);
     }
 
     /** Returns the unread nodes that are not down and so may serve clients, each with the reason. */
     Map<String, String> unreadLiveNodes() {
-        Map<String, String> live = new TreeMap<>(unread);
-        live.keySet().removeAll(down);
-        return live;
+        Map<String, String> reasonsByNode = new TreeMap<>(unread);
+        reasonsByNode.keySet().removeAll(down);
+        return reasonsByNode;
     }
 
     Stream<ConnectedClient> clients() {
@@ -59,10 +59,10 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
     }
 
     /** Describes a client, for example {@code gocql v1.7.0, from 10.0.0.7, on 10.2.1.1, 10.2.1.2}. */
-    String describe(ConnectedClient client) {
+    String describeClient(ConnectedClient client) {
         List<String> addresses = clients()
-                .filter(each -> each.name().equals(client.name()))
-                .flatMap(each -> each.addresses().stream())
+                .filter(candidate -> candidate.name().equals(client.name()))
+                .flatMap(candidate -> candidate.addresses().stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -70,7 +70,7 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
                 .filter(node -> node.getValue().findClient(client.name()).isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
-        return client.driver() + ", from " + ClientMessages.listFirst(addresses) + ", on "
-                + ClientMessages.listFirst(hosts);
+        return client.driver() + ", from " + ClientMessages.joinFirstItems(addresses) + ", on "
+                + ClientMessages.joinFirstItems(hosts);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Reads the clients and request counters of a cluster. The methods throw if the cluster cannot be reached at all. */
 interface ClientSampler {
 
-    ClientSample sample(Cluster cluster, String datacenter, Instant now);
+    ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant now);
 
     /** Lists the clients on the nodes of all other datacenters. Nodes that do not respond are skipped. */
     List<ConnectedClient> listClientsOutside(Cluster cluster, String datacenter);

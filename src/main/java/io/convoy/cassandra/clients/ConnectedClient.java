@@ -15,13 +15,13 @@ import java.util.Optional;
 record ConnectedClient(
         String name, String driver, List<String> addresses, int connections, long messages, boolean isTool) {
 
-    static final int MOST_ADDRESSES = 5;
+    static final int MAX_ADDRESSES = 5;
 
     /**
      * A lower bound for the heartbeat interval of drivers. Among common drivers, gocql has the shortest at five
      * seconds.
      */
-    private static final Duration SHORTEST_HEARTBEAT = Duration.ofSeconds(4);
+    private static final Duration MIN_HEARTBEAT_INTERVAL = Duration.ofSeconds(4);
 
     /** The number of messages that a new connection needs to log in and to read the ring's metadata. */
     private static final int MESSAGES_TO_CONNECT = 10;
@@ -54,9 +54,9 @@ record ConnectedClient(
      * it has sent fewer.
      */
     long extraMessagesSince(Optional<ConnectedClient> earlier, Duration interval) {
-        int opened = Math.max(
+        int newConnections = Math.max(
                 0, connections - earlier.map(ConnectedClient::connections).orElse(0));
-        long heartbeats = connections * (1 + interval.dividedBy(SHORTEST_HEARTBEAT));
-        return messagesSince(earlier) - heartbeats - (long) opened * MESSAGES_TO_CONNECT;
+        long heartbeats = connections * (1 + interval.dividedBy(MIN_HEARTBEAT_INTERVAL));
+        return messagesSince(earlier) - heartbeats - (long) newConnections * MESSAGES_TO_CONNECT;
     }
 }

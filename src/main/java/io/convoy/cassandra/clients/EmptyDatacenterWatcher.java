@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 @Singleton
 final class EmptyDatacenterWatcher implements RunWatcher {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(15);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 
     private final ClientSampler sampler;
 
@@ -42,27 +42,27 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         }
         Optional<Outcome> warning = Optional.empty();
         for (String datacenter : listFilledDatacenters(position)) {
-            FillingDatacenter filling = new FillingDatacenter(datacenter, context);
+            NewDatacenterClientTracker tracker = new NewDatacenterClientTracker(datacenter, context);
             if (isVerificationAhead(position, datacenter)) {
-                Optional<Outcome> found = watch(filling, datacenter, context);
-                warning = warning.or(() -> found);
-            } else if (!filling.isVerified()) {
+                Optional<Outcome> datacenterWarning = watchDatacenter(tracker, datacenter, context);
+                warning = warning.or(() -> datacenterWarning);
+            } else if (!tracker.isVerified()) {
                 // A run that an earlier release started may be past the verification without having a log.
-                filling.findLog().ifPresent(log -> filling.keep(addSample(log, datacenter, context)));
-                filling.markVerified();
+                tracker.findLog().ifPresent(log -> tracker.saveLog(addSample(log, datacenter, context)));
+                tracker.markVerified();
             }
         }
         return warning;
     }
 
-    private Optional<Outcome> watch(FillingDatacenter filling, String datacenter, StepContext context) {
-        Optional<ClientLog> known = filling.findLog();
-        ClientLog opened = known.orElseGet(filling::openLog).acknowledge(datacenter, context);
-        boolean isDue = known.isEmpty()
-                || !context.now().isBefore(opened.latest().taken().plus(INTERVAL));
-        ClientLog log = isDue ? addSample(opened, datacenter, context) : opened;
-        if (!known.equals(Optional.of(log))) {
-            filling.keep(log);
+    private Optional<Outcome> watchDatacenter(NewDatacenterClientTracker tracker, String datacenter, StepContext context) {
+        Optional<ClientActivityLog> storedLog = tracker.findLog();
+        ClientActivityLog currentLog = storedLog.orElseGet(tracker::findOrCreateLog).clearAlertIfWaived(datacenter, context);
+        boolean isDue = storedLog.isEmpty()
+                || !context.now().isBefore(currentLog.latest().taken().plus(SAMPLE_INTERVAL));
+        ClientActivityLog log = isDue ? addSample(currentLog, datacenter, context) : currentLog;
+        if (!storedLog.equals(Optional.of(log))) {
+            tracker.saveLog(log);
         }
         if (log.alert().isEmpty()) {
             return Optional.empty();
@@ -73,14 +73,14 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 "Clients have used " + datacenter
                         + " before it was verified, and their reads may have missed rows. Correct them now,"
                         + " or roll back",
-                filling.listObjections(log, log::hasWorked),
-                INTERVAL);
+                tracker.listObjections(log, log::hasSentRequests),
+                SAMPLE_INTERVAL);
     }
 
-    private ClientLog addSample(ClientLog log, String datacenter, StepContext context) {
+    private ClientActivityLog addSample(ClientActivityLog log, String datacenter, StepContext context) {
         try {
-            ClientSample sample = sampler.sample(context.cluster(), datacenter, context.now());
-            return log.add(sample, log.compare(sample, ClientActivity.OwnReads.POSSIBLE, context), true);
+            ClientSample sample = sampler.sampleDatacenter(context.cluster(), datacenter, context.now());
+            return log.addSample(sample, log.computeActivity(sample, ClientActivity.OwnReads.POSSIBLE, context), true);
         } catch (UnreachableException | UnreachableClusterException | NodeRefusedException e) {
             return log.withGap("The cluster could not be reached at one or more samples.");
         }

@@ -3,16 +3,16 @@ package io.convoy.cassandra.clients;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.JmxNode;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
-import io.convoy.cassandra.link.NodeViews.RequestKind;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeLocalTables.RequestKind;
 import io.convoy.cassandra.link.RequestMetrics;
 import io.convoy.cassandra.model.ClientName;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.Replication;
 import jakarta.inject.Singleton;
@@ -29,43 +29,43 @@ import java.util.stream.Collectors;
 @Singleton
 final class NodeClientSampler implements ClientSampler {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final KnownTools tools;
 
-    NodeClientSampler(CassandraConnections links, KnownTools tools) {
-        this.links = links;
+    NodeClientSampler(CassandraConnections connections, KnownTools tools) {
+        this.connections = connections;
         this.tools = tools;
     }
 
     @Override
-    public ClientSample sample(Cluster cluster, String datacenter, Instant now) {
-        ClusterConnections link = links.to(cluster);
-        Ring ring = Ring.of(link);
-        List<String> members = ring.in(datacenter).stream().map(Peer::address).toList();
-        NodeAnswers<NodeSample> answers =
-                NodeAnswers.ask(members, address -> read(link, address, now), links.threads());
-        Set<String> down = new HashSet<>();
-        if (!answers.silent().isEmpty()) {
-            List<String> others = ring.addresses().stream()
-                    .filter(address -> !answers.silent().containsKey(address))
+    public ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant now) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        Ring ring = Ring.of(clusterConnections);
+        List<String> addresses = ring.peersIn(datacenter).stream().map(Peer::address).toList();
+        NodeResponses<NodeSample> answers =
+                NodeResponses.queryAll(addresses, address -> sampleNode(clusterConnections, address, now), connections.executor());
+        Set<String> downNodes = new HashSet<>();
+        if (!answers.failures().isEmpty()) {
+            List<String> otherAddresses = ring.addresses().stream()
+                    .filter(address -> !answers.failures().containsKey(address))
                     .toList();
-            GossipView gossip = GossipView.ofAny(others, link);
-            answers.silent().keySet().stream()
-                    .filter(address -> gossip.isKnown() && !gossip.live().contains(address))
-                    .forEach(down::add);
+            GossipView gossip = GossipView.readFromFirstReachable(otherAddresses, clusterConnections);
+            answers.failures().keySet().stream()
+                    .filter(address -> gossip.isKnown() && !gossip.liveNodes().contains(address))
+                    .forEach(downNodes::add);
         }
-        return new ClientSample(now, answers.given(), answers.silent(), down);
+        return new ClientSample(now, answers.results(), answers.failures(), downNodes);
     }
 
     @Override
     public List<ConnectedClient> listClientsOutside(Cluster cluster, String datacenter) {
-        ClusterConnections link = links.to(cluster);
-        List<String> others = Ring.of(link).peers().stream()
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        List<String> otherAddresses = Ring.of(clusterConnections).peers().stream()
                 .filter(peer -> !peer.datacenter().equals(datacenter))
                 .map(Peer::address)
                 .toList();
-        return NodeAnswers.ask(others, address -> readClients(new NodeViews(link.cql(address))), links.threads())
-                .given()
+        return NodeResponses.queryAll(otherAddresses, address -> readClients(new NodeLocalTables(clusterConnections.cqlNode(address))), connections.executor())
+                .results()
                 .values()
                 .stream()
                 .flatMap(List::stream)
@@ -75,15 +75,15 @@ final class NodeClientSampler implements ClientSampler {
     @Override
     public Optional<Replication> findReplication(Cluster cluster, String keyspace) {
         return Optional.ofNullable(
-                Schema.replications(links.to(cluster).anyCql()).get(keyspace));
+                SchemaReader.readReplications(connections.forCluster(cluster).connectToAnyNode()).get(keyspace));
     }
 
-    private NodeSample read(ClusterConnections link, String address, Instant now) {
-        NodeViews views = new NodeViews(link.cql(address));
+    private NodeSample sampleNode(ClusterConnections clusterConnections, String address, Instant now) {
+        NodeLocalTables views = new NodeLocalTables(clusterConnections.cqlNode(address));
         // Connections are read first, so that a client that disconnects meanwhile is either listed or has all its
         // requests in the counters.
         List<ConnectedClient> clients = readClients(views);
-        JmxNode jmx = link.jmxNode(address);
+        JmxNode jmx = clusterConnections.jmxNode(address);
         Map<String, Long> prepares = new TreeMap<>(RequestMetrics.readPrepares(jmx));
         prepares.keySet().removeIf(keyspace -> !tools.isUserKeyspace(keyspace));
         Map<String, Long> reads = readUserTables(views, RequestKind.READ);
@@ -98,36 +98,36 @@ final class NodeClientSampler implements ClientSampler {
                 clients);
     }
 
-    private Map<String, Long> readUserTables(NodeViews views, RequestKind kind) {
-        Map<String, Long> counts = new TreeMap<>(views.coordinated(kind));
+    private Map<String, Long> readUserTables(NodeLocalTables views, RequestKind kind) {
+        Map<String, Long> counts = new TreeMap<>(views.readCoordinatedRequests(kind));
         counts.keySet().removeIf(table -> !tools.isUserKeyspace(table.substring(0, table.indexOf('.'))));
         return counts;
     }
 
-    private List<ConnectedClient> readClients(NodeViews views) {
-        Map<String, List<NodeViews.Client>> byName = views.clients().stream()
+    private List<ConnectedClient> readClients(NodeLocalTables views) {
+        Map<String, List<NodeLocalTables.ClientRow>> byName = views.readClients().stream()
                 .collect(Collectors.groupingBy(
                         client -> ClientName.of(client.username(), client.driver(), client.application()),
                         TreeMap::new,
                         Collectors.toList()));
         return byName.entrySet().stream()
-                .map(client -> summarize(client.getKey(), client.getValue()))
+                .map(client -> summarizeConnections(client.getKey(), client.getValue()))
                 .toList();
     }
 
-    private ConnectedClient summarize(String name, List<NodeViews.Client> connections) {
-        NodeViews.Client first = connections.get(0);
+    private ConnectedClient summarizeConnections(String name, List<NodeLocalTables.ClientRow> clientConnections) {
+        NodeLocalTables.ClientRow first = clientConnections.get(0);
         return new ConnectedClient(
                 name,
                 first.driver().strip(),
-                connections.stream()
-                        .map(NodeViews.Client::address)
+                clientConnections.stream()
+                        .map(NodeLocalTables.ClientRow::address)
                         .distinct()
                         .sorted()
-                        .limit(ConnectedClient.MOST_ADDRESSES)
+                        .limit(ConnectedClient.MAX_ADDRESSES)
                         .toList(),
-                connections.size(),
-                connections.stream().mapToLong(NodeViews.Client::requests).sum(),
-                tools.include(first.username(), first.application()));
+                clientConnections.size(),
+                clientConnections.stream().mapToLong(NodeLocalTables.ClientRow::requests).sum(),
+                tools.isTool(first.username(), first.application()));
     }
 }

@@ -36,7 +36,7 @@ record NodeSample(
      * Returns the state of the same process at its start. It keeps this sample's time, because the node's clock may
      * differ from Convoy's.
      */
-    NodeSample atStart() {
+    NodeSample withZeroCounters() {
         return new NodeSample(taken, startMillis, Map.of(), Map.of(), Map.of(), 0, Map.of(), List.of());
     }
 

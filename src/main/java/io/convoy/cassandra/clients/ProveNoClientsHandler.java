@@ -38,7 +38,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     record Memory(
             Instant taken,
             Map<String, Map<String, Long>> requests,
-            Optional<ClientLog> log,
+            Optional<ClientActivityLog> log,
             Optional<Boolean> hasUnknownSender) {}
 
     ProveNoClientsHandler(ClientSampler sampler) {
@@ -57,91 +57,91 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
 
     @Override
     public Outcome advance(ProveNoClients step, StepContext context, StepMemory<Memory> memory) {
-        LeavingDatacenter leaving = new LeavingDatacenter(sampler, step.datacenter(), context);
-        ClientSample sample = leaving.sample();
+        LeavingDatacenterClientTracker tracker = new LeavingDatacenterClientTracker(sampler, step.datacenter(), context);
+        ClientSample sample = tracker.takeSample();
         // A node that gossip reports as down may still serve clients, unless it refuses connections.
-        Map<String, String> unknown = new TreeMap<>(sample.unread());
-        unknown.entrySet()
+        Map<String, String> unreadNodes = new TreeMap<>(sample.unread());
+        unreadNodes.entrySet()
                 .removeIf(node ->
                         sample.down().contains(node.getKey()) && node.getValue().contains("refused"));
-        if (!unknown.isEmpty()) {
-            return ClientMessages.cannotRead(unknown);
+        if (!unreadNodes.isEmpty()) {
+            return ClientMessages.blockOnUnreadNodes(unreadNodes);
         }
-        Optional<Memory> known = memory.get().filter(earlier -> earlier.log().isPresent());
-        ClientLog earlier = known.flatMap(Memory::log).orElseGet(() -> ClientLog.beginWith(sample));
-        ClientActivity activity = earlier.compare(sample, ClientActivity.OwnReads.NONE, context);
-        ClientLog log = earlier.add(sample, activity, false);
-        Optional<Outcome> connected = StepObjections.raise(
+        Optional<Memory> storedMemory = memory.get().filter(stored -> stored.log().isPresent());
+        ClientActivityLog previousLog = storedMemory.flatMap(Memory::log).orElseGet(() -> ClientActivityLog.startWith(sample));
+        ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.NONE, context);
+        ClientActivityLog log = previousLog.addSample(sample, activity, false);
+        Optional<Outcome> objectionOutcome = StepObjections.raise(
                 context,
                 "Clients are still connected to " + step.datacenter(),
-                leaving.listConnected(sample, activity, step.allowsIdlePools().orElse(false)),
-                ClientTimes.POLL);
+                tracker.listConnectedClientObjections(sample, activity, step.allowsIdlePools().orElse(false)),
+                ClientCheckIntervals.POLL_INTERVAL);
 
-        boolean isDisturbed = connected.isPresent()
+        boolean restartsQuietPeriod = objectionOutcome.isPresent()
                 || !activity.isQuiet()
                 || !activity.restartedNodes().isEmpty();
         Instant quietSince =
-                isDisturbed ? context.now() : known.map(Memory::taken).orElse(context.now());
-        boolean hasUnknownSender = isDisturbed
+                restartsQuietPeriod ? context.now() : storedMemory.map(Memory::taken).orElse(context.now());
+        boolean hasUnknownSender = restartsQuietPeriod
                 ? activity.hasUnknownSender()
-                : known.flatMap(Memory::hasUnknownSender).orElse(false);
+                : storedMemory.flatMap(Memory::hasUnknownSender).orElse(false);
         memory.set(new Memory(quietSince, Map.of(), Optional.of(log), Optional.of(hasUnknownSender)));
-        leaving.measureProof(log);
-        if (connected.isPresent()) {
-            return connected.get();
+        tracker.recordProofEvidence(log);
+        if (objectionOutcome.isPresent()) {
+            return objectionOutcome.get();
         }
-        Duration quiet = quietTime(step, context);
-        if (context.now().isBefore(quietSince.plus(quiet))) {
-            return awaitQuiet(step.datacenter(), quiet, log, quietSince, hasUnknownSender);
+        Duration quietPeriod = requiredQuietPeriod(step, context);
+        if (context.now().isBefore(quietSince.plus(quietPeriod))) {
+            return awaitQuiet(step.datacenter(), quietPeriod, log, quietSince, hasUnknownSender);
         }
-        leaving.keep(ClientLog.beginWith(sample));
-        return done(step, sample, quietSince, context);
+        tracker.saveLog(ClientActivityLog.startWith(sample));
+        return toDoneOutcome(step, sample, quietSince, context);
     }
 
     /**
      * Returns the required quiet period. It is short in the rollback of a datacenter that was never verified, because
      * no client or periodic job was directed there.
      */
-    private static Duration quietTime(ProveNoClients step, StepContext context) {
-        return new FillingDatacenter(step.datacenter(), context).isRolledBackUnverified()
-                ? Collections.min(List.of(step.apart(), ClientTimes.SHORT_QUIET))
+    private static Duration requiredQuietPeriod(ProveNoClients step, StepContext context) {
+        return new NewDatacenterClientTracker(step.datacenter(), context).isRolledBackUnverified()
+                ? Collections.min(List.of(step.apart(), ClientCheckIntervals.SHORT_QUIET_PERIOD))
                 : step.apart();
     }
 
     private static Outcome awaitQuiet(
-            String datacenter, Duration quiet, ClientLog log, Instant quietSince, boolean hasUnknownSender) {
-        Duration poll =
-                ClientTimes.pollUntil(quietSince.plus(quiet), log.latest().taken());
-        String wait = "No request has reached " + datacenter + " since " + DurationText.formatInstant(quietSince)
-                + "; waits for " + DurationText.format(quiet) + " without any";
+            String datacenter, Duration quietPeriod, ClientActivityLog log, Instant quietSince, boolean hasUnknownSender) {
+        Duration pollDelay =
+                ClientCheckIntervals.pollDelayUntil(quietSince.plus(quietPeriod), log.latest().taken());
+        String message = "No request has reached " + datacenter + " since " + DurationText.formatInstant(quietSince)
+                + "; waits for " + DurationText.format(quietPeriod) + " without any";
         return hasUnknownSender
                 ? Outcome.NeedsOperator.of(
-                        "A client that Convoy cannot name has used " + datacenter + ". " + wait,
+                        "A client that Convoy cannot name has used " + datacenter + ". " + message,
                         List.of(
                                 "Find the sender by its tables, and move or stop it: "
-                                        + ClientMessages.listRequests(log.requests())
+                                        + ClientMessages.formatRequestCounts(log.requests())
                                         + ". It connects only briefly, like a periodic job, or sends hardly more than heartbeats."),
-                        poll)
-                : Outcome.waiting(wait, poll);
+                        pollDelay)
+                : Outcome.waiting(message, pollDelay);
     }
 
-    private static Outcome done(ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
+    private static Outcome toDoneOutcome(ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
         List<String> evidence = new ArrayList<>();
-        String nodes = Plurals.format(sample.nodes().size(), "node") + " of " + step.datacenter();
+        String nodeCountText = Plurals.format(sample.nodes().size(), "node") + " of " + step.datacenter();
         evidence.add("From " + DurationText.formatInstant(quietSince) + " to " + DurationText.formatInstant(sample.taken())
-                + " the " + nodes + " counted no request for a table of an application, waived clients aside");
+                + " the " + nodeCountText + " counted no request for a table of an application, waived clients aside");
         if (sample.distinctClients().isEmpty()) {
             evidence.add("No client was connected at the last sample");
         }
         for (ConnectedClient client : sample.distinctClients()) {
-            evidence.add(client.name() + " is still connected (" + sample.describe(client) + "): "
-                    + explain(client, context) + ". Check that its contact points are in a datacenter that stays");
+            evidence.add(client.name() + " is still connected (" + sample.describeClient(client) + "): "
+                    + explainWhyIgnored(client, context) + ". Check that its contact points are in a datacenter that stays");
         }
         sample.unread().keySet().forEach(node -> evidence.add(node + " is down and was not read"));
         return new Outcome.Done(evidence);
     }
 
-    private static String explain(ConnectedClient client, StepContext context) {
+    private static String explainWhyIgnored(ConnectedClient client, StepContext context) {
         if (client.isTool()) {
             return "the setting convoy.cassandra.tools names it";
         }

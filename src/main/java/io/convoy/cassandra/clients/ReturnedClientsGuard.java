@@ -44,7 +44,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
-        String datacenters = String.join(",", listProofs(step, position).keySet());
+        String datacenters = String.join(",", findQuietPeriods(step, position).keySet());
         return datacenters.isEmpty()
                 ? Optional.empty()
                 : Optional.of(StepObjection.loss(
@@ -56,49 +56,49 @@ final class ReturnedClientsGuard implements DeletionGuard {
 
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        Map<String, Duration> proofs = listProofs(step, position);
+        Map<String, Duration> quietPeriods = findQuietPeriods(step, position);
         if (step instanceof SetReplication change) {
-            Optional<Replication> present = sampler.findReplication(context.cluster(), change.keyspace());
-            proofs.keySet()
-                    .removeIf(datacenter -> present.map(replication -> replication.replicasIn(datacenter))
+            Optional<Replication> currentReplication = sampler.findReplication(context.cluster(), change.keyspace());
+            quietPeriods.keySet()
+                    .removeIf(datacenter -> currentReplication.map(replication -> replication.replicasIn(datacenter))
                                     .orElse(0)
                             == 0);
         }
-        return proofs.entrySet().stream()
-                .flatMap(proof -> check(proof.getKey(), proof.getValue(), context).stream())
+        return quietPeriods.entrySet().stream()
+                .flatMap(proof -> checkDatacenter(proof.getKey(), proof.getValue(), context).stream())
                 .findFirst();
     }
 
-    private Optional<Outcome> check(String datacenter, Duration quiet, StepContext context) {
-        LeavingDatacenter leaving = new LeavingDatacenter(sampler, datacenter, context);
-        Optional<ClientLog> known = leaving.findLog();
+    private Optional<Outcome> checkDatacenter(String datacenter, Duration quietPeriod, StepContext context) {
+        LeavingDatacenterClientTracker tracker = new LeavingDatacenterClientTracker(sampler, datacenter, context);
+        Optional<ClientActivityLog> storedLog = tracker.findLog();
         // No client was directed to a datacenter that was never verified. A client that uses it anyway misses rows
         // until the rollback withdraws the replicas, so the guard must not delay that.
-        if (known.isEmpty() && new FillingDatacenter(datacenter, context).isRolledBackUnverified()) {
+        if (storedLog.isEmpty() && new NewDatacenterClientTracker(datacenter, context).isRolledBackUnverified()) {
             return Optional.empty();
         }
-        ClientSample sample = leaving.sample();
+        ClientSample sample = tracker.takeSample();
         if (!sample.unreadLiveNodes().isEmpty()) {
-            return Optional.of(ClientMessages.cannotRead(sample.unreadLiveNodes()));
+            return Optional.of(ClientMessages.blockOnUnreadNodes(sample.unreadLiveNodes()));
         }
         String unprovenKey = "clients/unproven/" + datacenter + "/" + context.direction();
-        if (known.isEmpty() && !sample.nodes().isEmpty()) {
-            context.notes().put(unprovenKey, new LateProof(context.now().plus(quiet)));
+        if (storedLog.isEmpty() && !sample.nodes().isEmpty()) {
+            context.notes().put(unprovenKey, new LateProof(context.now().plus(quietPeriod)));
         }
-        ClientLog earlier = known.orElseGet(() -> ClientLog.beginWith(sample)).acknowledge(datacenter, context);
-        ClientActivity activity = earlier.compare(sample, ClientActivity.OwnReads.POSSIBLE, context);
-        ClientLog log = earlier.add(sample, activity, true);
-        leaving.keep(log);
-        leaving.measureSinceProof(log);
+        ClientActivityLog previousLog = storedLog.orElseGet(() -> ClientActivityLog.startWith(sample)).clearAlertIfWaived(datacenter, context);
+        ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.POSSIBLE, context);
+        ClientActivityLog log = previousLog.addSample(sample, activity, true);
+        tracker.saveLog(log);
+        tracker.recordEvidenceSinceProof(log);
 
-        List<StepObjection> objections = new ArrayList<>(leaving.listConnected(sample, activity, true));
+        List<StepObjection> objections = new ArrayList<>(tracker.listConnectedClientObjections(sample, activity, true));
         log.findAlertObjection(datacenter).ifPresent(objections::add);
         String summary = "Clients have used " + datacenter
                 + " since the check that none is left; they would fail once its replicas are withdrawn";
-        return StepObjections.raise(context, summary, objections, ClientTimes.POLL)
+        return StepObjections.raise(context, summary, objections, ClientCheckIntervals.POLL_INTERVAL)
                 .or(() -> context.notes()
                         .find(unprovenKey, LateProof.class)
-                        .flatMap(proof -> proof.await(datacenter, context.now())));
+                        .flatMap(proof -> proof.awaitEnd(datacenter, context.now())));
     }
 
     /**
@@ -107,29 +107,29 @@ final class ReturnedClientsGuard implements DeletionGuard {
      */
     record LateProof(Instant end) {
 
-        Optional<Outcome> await(String datacenter, Instant now) {
+        Optional<Outcome> awaitEnd(String datacenter, Instant now) {
 
             return now.isBefore(end)
                     ? Optional.of(Outcome.waiting(
                             "Checks until " + DurationText.formatInstant(end) + " that no client uses " + datacenter,
-                            ClientTimes.pollUntil(end, now)))
+                            ClientCheckIntervals.pollDelayUntil(end, now)))
                     : Optional.empty();
         }
     }
 
     /** Returns the datacenters that the step gives up, each with its required quiet period. */
-    private static Map<String, Duration> listProofs(Step step, Position position) {
+    private static Map<String, Duration> findQuietPeriods(Step step, Position position) {
         boolean isForward = position.direction() == RunState.Direction.FORWARD;
         Stream<ProveNoClients> proofs =
                 isForward ? position.completedSteps(ProveNoClients.class) : position.undoneSteps(ProveNoClients.class);
-        Map<String, Duration> quiet = new TreeMap<>();
-        proofs.filter(proof -> (isForward && step instanceof PointOfNoReturn) || withdraws(step, proof.datacenter()))
-                .forEach(proof -> quiet.merge(
+        Map<String, Duration> quietPeriods = new TreeMap<>();
+        proofs.filter(proof -> (isForward && step instanceof PointOfNoReturn) || withdrawsReplicas(step, proof.datacenter()))
+                .forEach(proof -> quietPeriods.merge(
                         proof.datacenter(), proof.apart(), BinaryOperator.maxBy(Comparator.naturalOrder())));
-        return quiet;
+        return quietPeriods;
     }
 
-    private static boolean withdraws(Step step, String datacenter) {
+    private static boolean withdrawsReplicas(Step step, String datacenter) {
         return step instanceof SetReplication change
                 && !Keyspace.isSystem(change.keyspace())
                 && change.replication().replicasIn(datacenter) == 0;

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.guards;
 
 import io.convoy.base.DurationText;
-import io.convoy.cassandra.marks.Mark;
-import io.convoy.cassandra.marks.RepairMark;
+import io.convoy.cassandra.marks.HintLossSnapshot;
+import io.convoy.cassandra.marks.RepairBaseline;
 import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
@@ -31,15 +31,15 @@ final class ConversionGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final ClusterProofs proofs;
+    private final GuardClusterAccess clusterAccess;
 
-    ConversionGuard(ClusterProofs proofs) {
-        this.proofs = proofs;
+    ConversionGuard(GuardClusterAccess clusterAccess) {
+        this.clusterAccess = clusterAccess;
     }
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
-        return findRepairAfter(step, position).map(ConversionGuard::loss);
+        return findRepairAfter(step, position).map(ConversionGuard::describeLoss);
     }
 
     /**
@@ -52,7 +52,7 @@ final class ConversionGuard implements DeletionGuard {
                 || position.completedSteps(JoinDatacenter.class).findAny().isPresent()) {
             return Optional.empty();
         }
-        return PlanQueries.findFrom(position.plan(), position.step() + 1, Step.class)
+        return PlanQueries.findStepsFrom(position.plan(), position.step() + 1, Step.class)
                 .limit(1)
                 .filter(RepairKeyspace.class::isInstance)
                 .map(RepairKeyspace.class::cast)
@@ -60,7 +60,7 @@ final class ConversionGuard implements DeletionGuard {
                 .findFirst();
     }
 
-    private static StepObjection loss(RepairKeyspace repair) {
+    private static StepObjection describeLoss(RepairKeyspace repair) {
         return StepObjection.loss(
                 "unrepaired",
                 repair.keyspace(),
@@ -70,44 +70,44 @@ final class ConversionGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         RepairKeyspace repair = findRepairAfter(step, position).orElseThrow();
-        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
-        Replication current = placement.keyspaces().get(repair.keyspace());
-        if (current == null || !current.strategy().equals(Replication.SIMPLE)) {
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        Replication currentReplication = layout.keyspaces().get(repair.keyspace());
+        if (currentReplication == null || !currentReplication.strategy().equals(Replication.SIMPLE)) {
             return Optional.empty();
         }
-        Mark now = proofs.readMark(context.cluster(), placement.ring().addresses(), context.now());
-        if (RepairMark.findComplete(context.notes(), repair.keyspace())
-                .filter(now::hasKeptAllHintsSince)
+        HintLossSnapshot currentSnapshot = clusterAccess.readHintLossSnapshot(context.cluster(), layout.ring().addresses(), context.now());
+        if (RepairBaseline.findComplete(context.notes(), repair.keyspace())
+                .filter(currentSnapshot::hasKeptAllHintsSince)
                 .isEmpty()) {
-            Outcome outcome = proofs.repair(repair, context);
+            Outcome outcome = clusterAccess.pollRepair(repair, context);
             if (outcome instanceof Outcome.Failed failed) {
-                return StepObjections.raise(context, failed.reason(), List.of(loss(repair)), POLL_INTERVAL);
+                return StepObjections.raise(context, failed.reason(), List.of(describeLoss(repair)), POLL_INTERVAL);
             }
             if (!(outcome instanceof Outcome.Done)) {
                 return Optional.of(outcome);
             }
             // If the nodes keep no hints, no repair stays valid, so the repair that has just ended is the best
             // available proof.
-            if (now.keepsHints()) {
+            if (currentSnapshot.keepsHints()) {
                 return Optional.of(Outcome.waiting(
                         "Keyspace " + repair.keyspace() + " was repaired; the marks are read again", Duration.ZERO));
             }
         }
-        RepairMark.findComplete(context.notes(), repair.keyspace()).ifPresent(begun -> context.notes()
-                .putMeasurement("conversion/" + repair.keyspace(), measure(repair, begun, now)));
+        RepairBaseline.findComplete(context.notes(), repair.keyspace()).ifPresent(baseline -> context.notes()
+                .putMeasurement("conversion/" + repair.keyspace(), toMeasurement(repair, baseline, currentSnapshot)));
         return Optional.empty();
     }
 
-    private static Measurement measure(RepairKeyspace repair, Mark begun, Mark now) {
+    private static Measurement toMeasurement(RepairKeyspace repair, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot) {
         return new Measurement(
                 "Repair before " + repair.keyspace() + " left SimpleStrategy",
-                now.at(),
+                currentSnapshot.at(),
                 "A full repair succeeded. Convoy read every node's start time and lost hints when it began and immediately before the change.",
                 List.of("repair began", "nodes read", "every missed write since then was hinted"),
                 List.of(List.of(
-                        DurationText.formatInstant(begun.at()),
-                        String.valueOf(now.started().size()),
-                        now.hasKeptAllHintsSince(begun) ? "yes" : "unknown")),
+                        DurationText.formatInstant(baseline.at()),
+                        String.valueOf(currentSnapshot.startTimes().size()),
+                        currentSnapshot.hasKeptAllHintsSince(baseline) ? "yes" : "unknown")),
                 List.of(
                         ProofLog.HINT_ASSUMPTION,
                         "A counter update that a replica missed after the repair began is neither hinted nor counted."));

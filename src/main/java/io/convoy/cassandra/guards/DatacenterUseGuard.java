@@ -1,6 +1,6 @@
 package io.convoy.cassandra.guards;
 
-import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
@@ -40,21 +40,21 @@ final class DatacenterUseGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final ClusterProofs proofs;
+    private final GuardClusterAccess clusterAccess;
 
-    DatacenterUseGuard(ClusterProofs proofs) {
-        this.proofs = proofs;
+    DatacenterUseGuard(GuardClusterAccess clusterAccess) {
+        this.clusterAccess = clusterAccess;
     }
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
-        List<String> leaving = listLeaving(step, position.plan());
-        return leaving.isEmpty()
+        List<String> leavingDatacenters = listLeavingDatacenters(step, position.plan());
+        return leavingDatacenters.isEmpty()
                 ? Optional.empty()
-                : Optional.of(DatacenterUse.datacenterLoss(String.join("+", leaving)));
+                : Optional.of(DatacenterDependencies.datacenterLoss(String.join("+", leavingDatacenters)));
     }
 
-    private static List<String> listLeaving(Step step, ChangePlan plan) {
+    private static List<String> listLeavingDatacenters(Step step, ChangePlan plan) {
         if (step instanceof DecommissionNode decommission) {
             return List.of(decommission.datacenter());
         }
@@ -75,32 +75,32 @@ final class DatacenterUseGuard implements DeletionGuard {
 
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
-        List<String> leaving = listLeaving(step, position.plan()).stream()
-                .filter(placement::hasNodes)
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        List<String> leavingDatacenters = listLeavingDatacenters(step, position.plan()).stream()
+                .filter(layout::hasNodes)
                 .toList();
-        if (leaving.isEmpty()) {
+        if (leavingDatacenters.isEmpty()) {
             return Optional.empty();
         }
         List<StepObjection> losses = new ArrayList<>();
-        for (String datacenter : leaving) {
-            listNeeding(placement, datacenter, context.cluster())
+        for (String datacenter : leavingDatacenters) {
+            listDependentKeyspaces(layout, datacenter, context.cluster())
                     .filter(keyspace -> !(step instanceof PointOfNoReturn
-                            && isMovedLater(keyspace, datacenter, placement, position)))
-                    .filter(keyspace -> !DatacenterUse.isAccepted(context.notes(), keyspace, datacenter))
-                    .forEach(keyspace -> losses.add(DatacenterUse.keyspaceLoss(
+                            && isMovedLater(keyspace, datacenter, layout, position)))
+                    .filter(keyspace -> !DatacenterDependencies.isLossAccepted(context.notes(), keyspace, datacenter))
+                    .forEach(keyspace -> losses.add(DatacenterDependencies.keyspaceLoss(
                             keyspace,
                             datacenter,
                             "The rows that only " + datacenter + " holds. The keyspace is replicated as "
-                                    + placement.keyspaces().get(keyspace) + ".")));
+                                    + layout.keyspaces().get(keyspace) + ".")));
         }
         if (!(step instanceof PointOfNoReturn)) {
-            leaving.forEach(datacenter -> context.notes()
-                    .putMeasurement("replication/" + datacenter, measure(placement, datacenter, context.now())));
+            leavingDatacenters.forEach(datacenter -> context.notes()
+                    .putMeasurement("replication/" + datacenter, toMeasurement(layout, datacenter, context.now())));
         }
         return StepObjections.raise(
                 context,
-                "Keyspaces still have replicas in " + String.join(", ", leaving)
+                "Keyspaces still have replicas in " + String.join(", ", leavingDatacenters)
                         + ", and no step moves them. Give each of them NetworkTopologyStrategy with replicas in a datacenter that stays, run 'nodetool repair --full KEYSPACE' on its nodes, then remove the leaving datacenter from the replication. Or drop the keyspace",
                 losses,
                 POLL_INTERVAL);
@@ -110,36 +110,36 @@ final class DatacenterUseGuard implements DeletionGuard {
      * Returns the keyspaces that have replicas in the datacenter. This includes SimpleStrategy keyspaces, which place
      * replicas in every datacenter.
      */
-    private static Stream<String> listNeeding(ClusterProofs.Placement placement, String datacenter, Cluster cluster) {
-        Stream<String> anywhere = placement.keyspaces().entrySet().stream()
+    private static Stream<String> listDependentKeyspaces(GuardClusterAccess.ReplicaLayout layout, String datacenter, Cluster cluster) {
+        Stream<String> unpinnedKeyspaces = layout.keyspaces().entrySet().stream()
                 .filter(keyspace -> !keyspace.getValue().isPerDatacenter()
                         && !keyspace.getValue().strategy().equals(Replication.LOCAL))
                 .map(Map.Entry::getKey)
                 .filter(keyspace -> !keyspace.startsWith("system_"));
         return Stream.concat(
-                        DatacenterUse.listNeeding(placement.keyspaces(), datacenter, cluster.movesToKubernetes())
+                        DatacenterDependencies.listDependentKeyspaces(layout.keyspaces(), datacenter, cluster.movesToKubernetes())
                                 .stream(),
-                        anywhere)
+                        unpinnedKeyspaces)
                 .sorted();
     }
 
     private static boolean isMovedLater(
-            String keyspace, String datacenter, ClusterProofs.Placement placement, Position position) {
-        return PlanQueries.findFrom(position.plan(), position.step(), SetReplication.class)
+            String keyspace, String datacenter, GuardClusterAccess.ReplicaLayout layout, Position position) {
+        return PlanQueries.findStepsFrom(position.plan(), position.step(), SetReplication.class)
                 .filter(change -> change.keyspace().equals(keyspace)
                         && change.replication().replicasIn(datacenter) == 0)
                 .anyMatch(change -> change.replication().factors().entrySet().stream()
-                        .allMatch(staying -> placement.countReplicas(keyspace, staying.getKey()) >= staying.getValue()
-                                || !placement.hasNodes(staying.getKey())));
+                        .allMatch(factor -> layout.countReplicas(keyspace, factor.getKey()) >= factor.getValue()
+                                || !layout.hasNodes(factor.getKey())));
     }
 
-    private static Measurement measure(ClusterProofs.Placement placement, String datacenter, Instant now) {
+    private static Measurement toMeasurement(GuardClusterAccess.ReplicaLayout layout, String datacenter, Instant now) {
         return new Measurement(
                 "Replication before the nodes of " + datacenter + " left",
                 now,
                 "Convoy read system_schema.keyspaces from one node before each node left; this is the last reading.",
                 List.of("keyspace", "replication", "replicas in " + datacenter),
-                new TreeMap<>(placement.keyspaces())
+                new TreeMap<>(layout.keyspaces())
                         .entrySet().stream()
                                 .map(keyspace -> List.of(
                                         keyspace.getKey(),

@@ -33,88 +33,88 @@ final class HintDeliveryGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
-    private final ClusterProofs proofs;
+    private final GuardClusterAccess clusterAccess;
 
-    HintDeliveryGuard(ClusterProofs proofs) {
-        this.proofs = proofs;
+    HintDeliveryGuard(GuardClusterAccess clusterAccess) {
+        this.clusterAccess = clusterAccess;
     }
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
-        String leaving = ReplicaRemoval.joinNames(ReplicaRemoval.listPlanned(step, position), ReplicaRemoval::leaving);
-        return leaving.isEmpty()
+        String leavingDatacenters = ReplicaRemoval.joinNames(ReplicaRemoval.listPlanned(step, position), ReplicaRemoval::leavingDatacenter);
+        return leavingDatacenters.isEmpty()
                 ? Optional.empty()
                 : Optional.of(StepObjection.loss(
                         "hints",
-                        leaving,
-                        "Writes that nodes of " + leaving + " still hold as hints for another datacenter."));
+                        leavingDatacenters,
+                        "Writes that nodes of " + leavingDatacenters + " still hold as hints for another datacenter."));
     }
 
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        List<String> leaving = ReplicaRemoval.listPending(step, position, context, proofs).stream()
-                .map(ReplicaRemoval::leaving)
+        List<String> leavingDatacenters = ReplicaRemoval.listPending(step, position, context, clusterAccess).stream()
+                .map(ReplicaRemoval::leavingDatacenter)
                 .distinct()
                 .toList();
-        if (leaving.isEmpty()) {
+        if (leavingDatacenters.isEmpty()) {
             return Optional.empty();
         }
-        Ring ring = proofs.readPlacement(context.cluster()).ring();
+        Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
         // Nodes that are down are skipped here, because ReplicaComparisonGuard objects to them.
-        List<String> down = proofs.listDownNodes(context.cluster(), ring).stream()
+        List<String> downAddresses = clusterAccess.listDownNodes(context.cluster(), ring).stream()
                 .map(Peer::address)
                 .toList();
-        return leaving.stream()
-                .flatMap(datacenter -> check(datacenter, ring, down, context).stream())
+        return leavingDatacenters.stream()
+                .flatMap(datacenter -> checkDatacenter(datacenter, ring, downAddresses, context).stream())
                 .findFirst();
     }
 
-    private Optional<Outcome> check(String datacenter, Ring ring, List<String> down, StepContext context) {
-        List<String> live = ring.in(datacenter).stream()
+    private Optional<Outcome> checkDatacenter(String datacenter, Ring ring, List<String> downAddresses, StepContext context) {
+        List<String> liveAddresses = ring.peersIn(datacenter).stream()
                 .map(Peer::address)
-                .filter(address -> !down.contains(address))
+                .filter(address -> !downAddresses.contains(address))
                 .toList();
-        Map<String, ClusterProofs.NodeHints> hints =
-                new TreeMap<>(proofs.readHints(context.cluster(), datacenter, live));
-        HintCounters counters = HintCounters.track(
+        Map<String, GuardClusterAccess.NodeHints> hints =
+                new TreeMap<>(clusterAccess.readHints(context.cluster(), datacenter, liveAddresses));
+        HintCounters counters = HintCounters.trackCounters(
                 context,
                 datacenter,
                 hints.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, node -> node.getValue()
-                        .written())));
-        List<String> holders = hints.entrySet().stream()
-                .filter(node -> !down.containsAll(node.getValue().pendingFor()))
+                        .totalWritten())));
+        List<String> nodesWithHints = hints.entrySet().stream()
+                .filter(node -> !downAddresses.containsAll(node.getValue().pendingFor()))
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!holders.isEmpty()) {
+        if (!nodesWithHints.isEmpty()) {
             return Optional.of(Outcome.waiting(
-                    "No replica is removed while hints for another datacenter wait on " + String.join(", ", holders),
+                    "No replica is removed while hints for another datacenter wait on " + String.join(", ", nodesWithHints),
                     POLL_INTERVAL));
         }
         if (!counters.areAllListed(context.now())) {
             return Optional.of(Outcome.waiting(
                     "No replica is removed until " + datacenter + " has written no hint for "
-                            + DurationText.format(HintCounters.UNTIL_LISTED),
+                            + DurationText.format(HintCounters.LISTING_DELAY),
                     POLL_INTERVAL));
         }
-        context.notes().putMeasurement("hints/" + datacenter, measure(datacenter, hints, down, context.now()));
+        context.notes().putMeasurement("hints/" + datacenter, toMeasurement(datacenter, hints, downAddresses, context.now()));
         return Optional.empty();
     }
 
-    private static Measurement measure(
-            String datacenter, Map<String, ClusterProofs.NodeHints> hints, List<String> down, Instant now) {
+    private static Measurement toMeasurement(
+            String datacenter, Map<String, GuardClusterAccess.NodeHints> hints, List<String> downAddresses, Instant now) {
         return new Measurement(
                 "Hints on " + datacenter + " before it gave up replicas",
                 now,
                 "Convoy read system_views.pending_hints and the TotalHints counter of each node before every change; this is the last reading. The counters were zero or had stood still for "
-                        + DurationText.format(HintCounters.UNTIL_LISTED) + ".",
+                        + DurationText.format(HintCounters.LISTING_DELAY) + ".",
                 List.of("node", "hints written since its start", "nodes elsewhere with pending hints"),
                 hints.entrySet().stream()
                         .map(node -> List.of(
                                 node.getKey(),
-                                String.valueOf(node.getValue().written()),
+                                String.valueOf(node.getValue().totalWritten()),
                                 String.valueOf(node.getValue().pendingFor().size())))
                         .toList(),
-                down.stream()
+                downAddresses.stream()
                         .map(address -> "Node " + address + " was down: hints on it and for it were not checked.")
                         .toList());
     }

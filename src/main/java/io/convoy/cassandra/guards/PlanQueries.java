@@ -14,21 +14,21 @@ final class PlanQueries {
 
     private PlanQueries() {}
 
-    static <S extends Step> Stream<S> find(ChangePlan plan, Class<S> kind) {
-        return findFrom(plan, 0, kind);
+    static <S extends Step> Stream<S> findSteps(ChangePlan plan, Class<S> stepType) {
+        return findStepsFrom(plan, 0, stepType);
     }
 
-    static <S extends Step> Stream<S> findFrom(ChangePlan plan, int index, Class<S> kind) {
+    static <S extends Step> Stream<S> findStepsFrom(ChangePlan plan, int index, Class<S> stepType) {
         return plan.steps().stream()
                 .skip(index)
                 .map(PlannedStep::apply)
-                .filter(kind::isInstance)
-                .map(kind::cast);
+                .filter(stepType::isInstance)
+                .map(stepType::cast);
     }
 
     /** Returns the highest replication factor that any step gives the keyspace in the datacenter. */
-    static int countMostReplicas(ChangePlan plan, String keyspace, String datacenter) {
-        return find(plan, SetReplication.class)
+    static int maxReplicationFactor(ChangePlan plan, String keyspace, String datacenter) {
+        return findSteps(plan, SetReplication.class)
                 .filter(change -> change.keyspace().equals(keyspace))
                 .mapToInt(change -> change.replication().replicasIn(datacenter))
                 .max()
@@ -36,14 +36,14 @@ final class PlanQueries {
     }
 
     static List<String> listNewDatacenters(ChangePlan plan) {
-        return find(plan, JoinDatacenter.class)
+        return findSteps(plan, JoinDatacenter.class)
                 .map(JoinDatacenter::datacenter)
                 .distinct()
                 .toList();
     }
 
     static List<String> listRetiredDatacenters(ChangePlan plan) {
-        return find(plan, DecommissionNode.class)
+        return findSteps(plan, DecommissionNode.class)
                 .map(DecommissionNode::datacenter)
                 .distinct()
                 .toList();

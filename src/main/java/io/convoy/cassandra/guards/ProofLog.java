@@ -17,17 +17,17 @@ final class ProofLog {
 
     record Entry(String keyspace, Instant checked, String proof) {}
 
-    static void add(StepContext context, ReplicaRemoval removal, String proof) {
-        String prefix = prefix(removal);
+    static void recordProof(StepContext context, ReplicaRemoval removal, String proof) {
+        String prefix = keyPrefix(removal);
         context.notes().put(prefix + removal.keyspace(), new Entry(removal.keyspace(), context.now(), proof));
         context.notes()
                 .putMeasurement(
                         prefix,
                         new Measurement(
-                                "Proofs before " + removal.leaving() + " gave up replicas",
+                                "Proofs before " + removal.leavingDatacenter() + " gave up replicas",
                                 context.now(),
                                 "Immediately before each change, Convoy read every node's start time, lost hints and coordinated writes, and checked them against the mark of the last comparison with "
-                                        + removal.staying() + ". If they differed, it compared again.",
+                                        + removal.remainingDatacenter() + ". If they differed, it compared again.",
                                 List.of("keyspace", "checked", "proof"),
                                 context.notes().findAll(prefix, Entry.class).stream()
                                         .map(entry -> List.of(
@@ -39,7 +39,7 @@ final class ProofLog {
                                         "A comparison does not cover waived tables, accepted rows, or the parts outside a sample. system_distributed and system_traces are not compared.")));
     }
 
-    private static String prefix(ReplicaRemoval removal) {
-        return "replica-proofs/" + removal.leaving() + "/";
+    private static String keyPrefix(ReplicaRemoval removal) {
+        return "replica-proofs/" + removal.leavingDatacenter() + "/";
     }
 }

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.guards;
 
 import io.convoy.base.DurationText;
-import io.convoy.cassandra.marks.Mark;
-import io.convoy.cassandra.marks.Marks;
-import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.cassandra.marks.HintLossSnapshot;
+import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.guard.DeletionGuard;
@@ -38,118 +38,118 @@ final class ReplicaComparisonGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final ClusterProofs proofs;
-    private final Marks marks;
+    private final GuardClusterAccess clusterAccess;
+    private final ComparisonBaselines baselines;
 
-    ReplicaComparisonGuard(ClusterProofs proofs, Marks marks) {
-        this.proofs = proofs;
-        this.marks = marks;
+    ReplicaComparisonGuard(GuardClusterAccess clusterAccess, ComparisonBaselines baselines) {
+        this.clusterAccess = clusterAccess;
+        this.baselines = baselines;
     }
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         List<ReplicaRemoval> removals = ReplicaRemoval.listPlanned(step, position);
         String keyspaces = ReplicaRemoval.joinNames(removals, ReplicaRemoval::keyspace);
-        String leaving = ReplicaRemoval.joinNames(removals, ReplicaRemoval::leaving);
+        String leavingDatacenters = ReplicaRemoval.joinNames(removals, ReplicaRemoval::leavingDatacenter);
         return removals.isEmpty()
                 ? Optional.empty()
-                : Optional.of(DatacenterUse.keyspaceLoss(
-                        keyspaces, leaving, "Writes to " + keyspaces + " that only " + leaving + " has."));
+                : Optional.of(DatacenterDependencies.keyspaceLoss(
+                        keyspaces, leavingDatacenters, "Writes to " + keyspaces + " that only " + leavingDatacenters + " has."));
     }
 
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        List<ReplicaRemoval> removals = ReplicaRemoval.listPending(step, position, context, proofs);
+        List<ReplicaRemoval> removals = ReplicaRemoval.listPending(step, position, context, clusterAccess);
         if (removals.isEmpty()) {
             return Optional.empty();
         }
-        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
-        List<Peer> down = proofs.listDownNodes(context.cluster(), placement.ring());
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        List<Peer> downNodes = clusterAccess.listDownNodes(context.cluster(), layout.ring());
         for (ReplicaRemoval removal : removals) {
-            Optional<Outcome> obstacle = check(removal, placement, down, context);
-            if (obstacle.isPresent()) {
-                return obstacle;
+            Optional<Outcome> objection = checkRemoval(removal, layout, downNodes, context);
+            if (objection.isPresent()) {
+                return objection;
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Outcome> check(
-            ReplicaRemoval removal, ClusterProofs.Placement placement, List<Peer> down, StepContext context) {
-        if (placement.countReplicas(removal.keyspace(), removal.staying()) == 0
-                || !placement.hasNodes(removal.staying())) {
-            return object(
+    private Optional<Outcome> checkRemoval(
+            ReplicaRemoval removal, GuardClusterAccess.ReplicaLayout layout, List<Peer> downNodes, StepContext context) {
+        if (layout.countReplicas(removal.keyspace(), removal.remainingDatacenter()) == 0
+                || !layout.hasNodes(removal.remainingDatacenter())) {
+            return raiseObjection(
                     removal,
                     context,
-                    "It has no replicas in " + removal.staying() + ". Add them and repair the keyspace");
+                    "It has no replicas in " + removal.remainingDatacenter() + ". Add them and repair the keyspace");
         }
-        List<Peer> downStaying = down.stream()
-                .filter(node -> node.datacenter().equals(removal.staying()))
+        List<Peer> downRemainingNodes = downNodes.stream()
+                .filter(node -> node.datacenter().equals(removal.remainingDatacenter()))
                 .toList();
-        if (!downStaying.isEmpty()) {
-            return object(removal, context, "Nodes that stay are down. Start or replace " + listAddresses(downStaying));
+        if (!downRemainingNodes.isEmpty()) {
+            return raiseObjection(removal, context, "Nodes that stay are down. Start or replace " + listAddresses(downRemainingNodes));
         }
-        Optional<Outcome> unreadable = StepObjections.raise(
+        Optional<Outcome> downNodeObjection = StepObjections.raise(
                 context,
-                "No replica is removed while nodes are down. Start " + listAddresses(down),
-                down.stream().map(ReplicaRemoval::nodeLoss).toList(),
+                "No replica is removed while nodes are down. Start " + listAddresses(downNodes),
+                downNodes.stream().map(ReplicaRemoval::describeNodeLoss).toList(),
                 POLL_INTERVAL);
-        if (unreadable.isPresent()) {
-            return unreadable;
+        if (downNodeObjection.isPresent()) {
+            return downNodeObjection;
         }
-        if (down.containsAll(placement.ring().in(removal.leaving()))) {
-            ProofLog.add(
+        if (downNodes.containsAll(layout.ring().peersIn(removal.leavingDatacenter()))) {
+            ProofLog.recordProof(
                     context,
                     removal,
-                    "None: every node of " + removal.leaving() + " was down, and an operator accepted their loss");
+                    "None: every node of " + removal.leavingDatacenter() + " was down, and an operator accepted their loss");
             return Optional.empty();
         }
-        Optional<Mark> compared = findMark(removal, down, context);
-        Mark now = readMark(placement.ring(), down, context);
-        boolean missesHints =
-                compared.filter(mark -> missesHints(removal, mark, now, down)).isPresent();
-        if (compared.isPresent() && !missesHints && holds(removal, compared.get(), now, context)) {
-            ProofLog.add(
+        Optional<HintLossSnapshot> baseline = findBaseline(removal, downNodes, context);
+        HintLossSnapshot currentSnapshot = readCurrentSnapshot(layout.ring(), downNodes, context);
+        boolean hasMissingHints =
+                baseline.filter(snapshot -> hasMissingHints(removal, snapshot, currentSnapshot, downNodes)).isPresent();
+        if (baseline.isPresent() && !hasMissingHints && isComparisonValid(removal, baseline.get(), currentSnapshot, context)) {
+            ProofLog.recordProof(
                     context,
                     removal,
-                    "The comparison of " + DurationText.formatInstant(compared.get().at()) + " still holds by the marks"
-                            + (down.isEmpty() ? "" : " of all nodes but " + listAddresses(down)));
+                    "The comparison of " + DurationText.formatInstant(baseline.get().at()) + " still holds by the marks"
+                            + (downNodes.isEmpty() ? "" : " of all nodes but " + listAddresses(downNodes)));
             return Optional.empty();
         }
-        if (down.stream().anyMatch(node -> node.datacenter().equals(removal.leaving()))) {
-            return object(
+        if (downNodes.stream().anyMatch(node -> node.datacenter().equals(removal.leavingDatacenter()))) {
+            return raiseObjection(
                     removal,
                     context,
-                    "It has to be compared again, which needs every replica. Start " + listAddresses(down)
+                    "It has to be compared again, which needs every replica. Start " + listAddresses(downNodes)
                             + ", or use 'nodetool removenode'");
         }
-        return compareAgain(removal, missesHints, placement.ring(), down, context);
+        return compareAgain(removal, hasMissingHints, layout.ring(), downNodes, context);
     }
 
     /**
      * Returns whether the leaving datacenter has more undelivered hints than at the comparison. The count is ignored
      * while a node is down, because hints for that node stay undelivered too.
      */
-    private static boolean missesHints(ReplicaRemoval removal, Mark compared, Mark now, List<Peer> down) {
-        return down.isEmpty() && now.hasMoreUndeliveredHints(compared, removal.leaving());
+    private static boolean hasMissingHints(ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, List<Peer> downNodes) {
+        return downNodes.isEmpty() && currentSnapshot.hasMoreUndeliveredHints(baseline, removal.leavingDatacenter());
     }
 
-    private boolean holds(ReplicaRemoval removal, Mark compared, Mark now, StepContext context) {
-        return now.hasKeptAllHintsSince(compared)
-                && (now.hasNoWritesSince(compared, removal.leaving(), removal.keyspace())
-                        || !proofs.isPartlyUnhinted(context.cluster(), removal.keyspace()));
+    private boolean isComparisonValid(ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, StepContext context) {
+        return currentSnapshot.hasKeptAllHintsSince(baseline)
+                && (currentSnapshot.hasNoWritesSince(baseline, removal.leavingDatacenter(), removal.keyspace())
+                        || !clusterAccess.canMissWritesUndetected(context.cluster(), removal.keyspace()));
     }
 
     private Optional<Outcome> compareAgain(
-            ReplicaRemoval removal, boolean isFull, Ring ring, List<Peer> down, StepContext context) {
-        Outcome outcome = proofs.compare(removal.toComparison(isFull), context);
+            ReplicaRemoval removal, boolean isFull, Ring ring, List<Peer> downNodes, StepContext context) {
+        Outcome outcome = clusterAccess.pollComparison(removal.toComparison(isFull), context);
         if (outcome instanceof Outcome.Failed failed) {
-            return object(removal, context, failed.reason());
+            return raiseObjection(removal, context, failed.reason());
         }
         if (outcome instanceof Outcome.NeedsOperator) {
             return StepObjections.raise(
                     context,
-                    "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leaving()
+                    "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leavingDatacenter()
                             + " until these tables can be compared",
                     StepObjections.listIn(outcome),
                     POLL_INTERVAL);
@@ -157,47 +157,47 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         if (!(outcome instanceof Outcome.Done done)) {
             return Optional.of(outcome);
         }
-        Mark now = readMark(ring, down, context);
-        boolean isCurrent = findMark(removal, down, context)
-                .filter(compared -> !missesHints(removal, compared, now, down))
-                .filter(compared -> now.hasNoWritesSince(compared, removal.leaving(), removal.keyspace())
-                        || holds(removal, compared, now, context))
+        HintLossSnapshot currentSnapshot = readCurrentSnapshot(ring, downNodes, context);
+        boolean isCurrent = findBaseline(removal, downNodes, context)
+                .filter(baseline -> !hasMissingHints(removal, baseline, currentSnapshot, downNodes))
+                .filter(baseline -> currentSnapshot.hasNoWritesSince(baseline, removal.leavingDatacenter(), removal.keyspace())
+                        || isComparisonValid(removal, baseline, currentSnapshot, context))
                 .isPresent();
         if (!isCurrent) {
             return Optional.of(Outcome.waiting(
                     "Keyspace " + removal.keyspace()
                             + " is compared again: during the comparison a node was restarted, a hint went missing, or a client wrote through "
-                            + removal.leaving(),
+                            + removal.leavingDatacenter(),
                     POLL_INTERVAL));
         }
-        ProofLog.add(context, removal, "Compared again. " + String.join(". ", done.evidence()));
+        ProofLog.recordProof(context, removal, "Compared again. " + String.join(". ", done.evidence()));
         return Optional.empty();
     }
 
-    private Optional<Mark> findMark(ReplicaRemoval removal, List<Peer> down, StepContext context) {
-        return marks.of(context.cluster().name(), removal.compared().datacenter(), Set.of(removal.keyspace()))
-                .map(mark -> without(mark, down));
+    private Optional<HintLossSnapshot> findBaseline(ReplicaRemoval removal, List<Peer> downNodes, StepContext context) {
+        return baselines.findOldestBaseline(context.cluster().name(), removal.initialComparison().datacenter(), Set.of(removal.keyspace()))
+                .map(snapshot -> withoutNodes(snapshot, downNodes));
     }
 
-    private Mark readMark(Ring ring, List<Peer> down, StepContext context) {
-        List<String> live = ring.peers().stream()
-                .filter(node -> !down.contains(node))
+    private HintLossSnapshot readCurrentSnapshot(Ring ring, List<Peer> downNodes, StepContext context) {
+        List<String> liveAddresses = ring.peers().stream()
+                .filter(node -> !downNodes.contains(node))
                 .map(Peer::address)
                 .toList();
-        return without(proofs.readMark(context.cluster(), live, context.now()), down);
+        return withoutNodes(clusterAccess.readHintLossSnapshot(context.cluster(), liveAddresses, context.now()), downNodes);
     }
 
-    private static Mark without(Mark mark, List<Peer> nodes) {
-        return mark.without(
+    private static HintLossSnapshot withoutNodes(HintLossSnapshot snapshot, List<Peer> nodes) {
+        return snapshot.withoutNodes(
                 nodes.stream().map(Peer::hostId).toList(),
                 nodes.stream().map(Peer::address).toList());
     }
 
-    private static Optional<Outcome> object(ReplicaRemoval removal, StepContext context, String reason) {
+    private static Optional<Outcome> raiseObjection(ReplicaRemoval removal, StepContext context, String reason) {
         return StepObjections.raise(
                 context,
-                "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leaving() + ". " + reason,
-                List.of(removal.loss("No valid comparison shows that there are none.")),
+                "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leavingDatacenter() + ". " + reason,
+                List.of(removal.describeLoss("No valid comparison shows that there are none.")),
                 POLL_INTERVAL);
     }
 

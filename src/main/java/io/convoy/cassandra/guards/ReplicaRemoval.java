@@ -1,7 +1,7 @@
 package io.convoy.cassandra.guards;
 
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.notes.StepObjection;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * @param replicasLeft the number of replicas in the leaving datacenter after the step
  * @param initialComparison the plan's first comparison of the keyspace
  */
-record ReplicaRemoval(String keyspace, String leaving, String staying, int replicasLeft, VerifyDatacenter compared) {
+record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainingDatacenter, int replicasLeft, VerifyDatacenter initialComparison) {
 
     /** Lists the removals of a step according to the plan alone, without reading the cluster. */
     static List<ReplicaRemoval> listPlanned(Step step, Position position) {
@@ -41,16 +41,16 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
             return List.of();
         }
         List<ReplicaRemoval> removals = new ArrayList<>();
-        for (VerifyDatacenter compared : PlanQueries.find(position.plan(), VerifyDatacenter.class)
-                .filter(ReplicaRemoval::isFirst)
+        for (VerifyDatacenter initialComparison : PlanQueries.findSteps(position.plan(), VerifyDatacenter.class)
+                .filter(ReplicaRemoval::isInitialComparison)
                 .toList()) {
-            String leaving = isRollback ? compared.datacenter() : compared.source();
-            String staying = isRollback ? compared.source() : compared.datacenter();
-            for (String keyspace : compared.keyspaces()) {
-                findReplicasLeft(step, keyspace, leaving)
-                        .filter(left -> left < PlanQueries.countMostReplicas(position.plan(), keyspace, leaving))
+            String leavingDatacenter = isRollback ? initialComparison.datacenter() : initialComparison.source();
+            String remainingDatacenter = isRollback ? initialComparison.source() : initialComparison.datacenter();
+            for (String keyspace : initialComparison.keyspaces()) {
+                findReplicasLeft(step, keyspace, leavingDatacenter)
+                        .filter(remainingReplicas -> remainingReplicas < PlanQueries.maxReplicationFactor(position.plan(), keyspace, leavingDatacenter))
                         .ifPresent(
-                                left -> removals.add(new ReplicaRemoval(keyspace, leaving, staying, left, compared)));
+                                remainingReplicas -> removals.add(new ReplicaRemoval(keyspace, leavingDatacenter, remainingDatacenter, remainingReplicas, initialComparison)));
             }
         }
         return removals;
@@ -67,10 +67,10 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
                     ? Optional.of(change.replication().replicasIn(datacenter))
                     : Optional.empty();
         }
-        return Keyspace.isKeptByOperators(keyspace) ? Optional.of(0) : Optional.empty();
+        return Keyspace.isManagedByK8ssandra(keyspace) ? Optional.of(0) : Optional.empty();
     }
 
-    private static boolean isFirst(VerifyDatacenter comparison) {
+    private static boolean isInitialComparison(VerifyDatacenter comparison) {
         return !comparison.again().orElse(false);
     }
 
@@ -78,36 +78,36 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
      * Lists the removals that have not happened yet and that need a proof. A rollback needs none for a datacenter that
      * was never verified: it differs from its source anyway, and no client was directed there.
      */
-    static List<ReplicaRemoval> listPending(Step step, Position position, StepContext context, ClusterProofs proofs) {
-        int furthest =
-                position.direction() == Direction.BACK ? proofs.findFurthestStep(context.run()) : position.step();
-        List<ReplicaRemoval> planned = listPlanned(step, position).stream()
-                .filter(removal -> removal.wasOpenedToClients(position.plan(), furthest))
-                .filter(removal -> !DatacenterUse.isAccepted(context.notes(), removal.keyspace, removal.leaving))
+    static List<ReplicaRemoval> listPending(Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
+        int furthestStep =
+                position.direction() == Direction.BACK ? clusterAccess.findFurthestStep(context.run()) : position.step();
+        List<ReplicaRemoval> plannedRemovals = listPlanned(step, position).stream()
+                .filter(removal -> removal.wasOpenedToClients(position.plan(), furthestStep))
+                .filter(removal -> !DatacenterDependencies.isLossAccepted(context.notes(), removal.keyspace, removal.leavingDatacenter))
                 .toList();
-        if (planned.isEmpty() || BegunDeletion.exists(context.notes(), context.step())) {
+        if (plannedRemovals.isEmpty() || BegunDeletion.exists(context.notes(), context.step())) {
             return List.of();
         }
-        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
-        return planned.stream()
-                .filter(removal -> placement.hasNodes(removal.leaving))
-                .filter(removal -> placement.countReplicas(removal.keyspace, removal.leaving) > removal.replicasLeft)
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        return plannedRemovals.stream()
+                .filter(removal -> layout.hasNodes(removal.leavingDatacenter))
+                .filter(removal -> layout.countReplicas(removal.keyspace, removal.leavingDatacenter) > removal.replicasLeft)
                 .toList();
     }
 
-    private boolean wasOpenedToClients(ChangePlan plan, int furthest) {
-        return PlanQueries.findFrom(plan, furthest, VerifyDatacenter.class)
+    private boolean wasOpenedToClients(ChangePlan plan, int furthestStep) {
+        return PlanQueries.findStepsFrom(plan, furthestStep, VerifyDatacenter.class)
                 .noneMatch(comparison ->
-                        isFirst(comparison) && comparison.datacenter().equals(compared.datacenter()));
+                        isInitialComparison(comparison) && comparison.datacenter().equals(initialComparison.datacenter()));
     }
 
     /** Joins the distinct values of one property of the removals with {@code +}, for use in the name of a loss. */
-    static String joinNames(List<ReplicaRemoval> removals, Function<ReplicaRemoval, String> name) {
-        return removals.stream().map(name).distinct().sorted().collect(Collectors.joining("+"));
+    static String joinNames(List<ReplicaRemoval> removals, Function<ReplicaRemoval, String> property) {
+        return removals.stream().map(property).distinct().sorted().collect(Collectors.joining("+"));
     }
 
     /** Returns the objection for a node that is down and so cannot report which writes it holds. */
-    static StepObjection nodeLoss(Peer node) {
+    static StepObjection describeNodeLoss(Peer node) {
         return StepObjection.loss(
                 "node",
                 node.address(),
@@ -115,11 +115,11 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
                         + " acknowledged or kept as hints, and that have not reached the datacenter that stays.");
     }
 
-    StepObjection loss(String reason) {
-        return DatacenterUse.keyspaceLoss(
+    StepObjection describeLoss(String reason) {
+        return DatacenterDependencies.keyspaceLoss(
                 keyspace,
-                leaving,
-                "Writes to " + keyspace + " that " + leaving + " has and " + staying + " lacks. " + reason);
+                leavingDatacenter,
+                "Writes to " + keyspace + " that " + leavingDatacenter + " has and " + remainingDatacenter + " lacks. " + reason);
     }
 
     /**
@@ -128,6 +128,6 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
      */
     VerifyDatacenter toComparison(boolean isFull) {
         return new VerifyDatacenter(
-                compared.datacenter(), compared.source(), List.of(keyspace), compared.percent(), Optional.of(!isFull));
+                initialComparison.datacenter(), initialComparison.source(), List.of(keyspace), initialComparison.percent(), Optional.of(!isFull));
     }
 }

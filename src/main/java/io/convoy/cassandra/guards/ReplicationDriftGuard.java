@@ -26,18 +26,18 @@ final class ReplicationDriftGuard implements DeletionGuard {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final ClusterProofs proofs;
+    private final GuardClusterAccess clusterAccess;
 
-    ReplicationDriftGuard(ClusterProofs proofs) {
-        this.proofs = proofs;
+    ReplicationDriftGuard(GuardClusterAccess clusterAccess) {
+        this.clusterAccess = clusterAccess;
     }
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
-        return step instanceof SetReplication change ? Optional.of(loss(change)) : Optional.empty();
+        return step instanceof SetReplication change ? Optional.of(describeLoss(change)) : Optional.empty();
     }
 
-    private static StepObjection loss(SetReplication change) {
+    private static StepObjection describeLoss(SetReplication change) {
         return StepObjection.loss(
                 "replicas",
                 change.keyspace(),
@@ -48,29 +48,29 @@ final class ReplicationDriftGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         SetReplication change = (SetReplication) step;
-        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
-        return Optional.ofNullable(placement.keyspaces().get(change.keyspace()))
-                .filter(current -> isUnforeseen(change, current, placement, position.plan()))
-                .flatMap(current -> StepObjections.raise(
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        return Optional.ofNullable(layout.keyspaces().get(change.keyspace()))
+                .filter(currentReplication -> isUnplannedReplication(change, currentReplication, layout, position.plan()))
+                .flatMap(currentReplication -> StepObjections.raise(
                         context,
-                        "Keyspace " + change.keyspace() + " is replicated as " + current + ". Changing it to "
+                        "Keyspace " + change.keyspace() + " is replicated as " + currentReplication + ". Changing it to "
                                 + change.replication()
                                 + " now would remove replicas that the plan has not compared. Repair the keyspace and make the change by hand",
-                        List.of(loss(change)),
+                        List.of(describeLoss(change)),
                         POLL_INTERVAL));
     }
 
-    private static boolean isUnforeseen(
-            SetReplication change, Replication current, ClusterProofs.Placement placement, ChangePlan plan) {
-        if (!current.strategy().equals(change.replication().strategy())) {
-            return PlanQueries.listNewDatacenters(plan).stream().anyMatch(placement::hasNodes);
+    private static boolean isUnplannedReplication(
+            SetReplication change, Replication currentReplication, GuardClusterAccess.ReplicaLayout layout, ChangePlan plan) {
+        if (!currentReplication.strategy().equals(change.replication().strategy())) {
+            return PlanQueries.listNewDatacenters(plan).stream().anyMatch(layout::hasNodes);
         }
-        boolean isAsFound =
-                current.toString().equals(PlanFacts.replications(plan.facts()).get(change.keyspace()));
-        return !isAsFound
-                && current.factors().keySet().stream()
-                        .filter(placement::hasNodes)
-                        .anyMatch(datacenter -> current.replicasIn(datacenter)
-                                > PlanQueries.countMostReplicas(plan, change.keyspace(), datacenter));
+        boolean matchesPlanFacts =
+                currentReplication.toString().equals(PlanFacts.extractReplications(plan.facts()).get(change.keyspace()));
+        return !matchesPlanFacts
+                && currentReplication.factors().keySet().stream()
+                        .filter(layout::hasNodes)
+                        .anyMatch(datacenter -> currentReplication.replicasIn(datacenter)
+                                > PlanQueries.maxReplicationFactor(plan, change.keyspace(), datacenter));
     }
 }

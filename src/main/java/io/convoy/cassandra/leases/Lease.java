@@ -8,4 +8,4 @@ import io.convoy.base.RunId;
  * @param location the address of the node, or the name of the tool, that has the setting
  * @param originalValue the value before the change, which will be restored
  */
-public record Lease(RunId run, String place, String setting, String original) {}
+public record Lease(RunId run, String location, String setting, String originalValue) {}

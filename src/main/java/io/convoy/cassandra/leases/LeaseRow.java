@@ -35,7 +35,7 @@ class LeaseRow {
 
     protected LeaseRow() {}
 
-    Lease lease() {
+    Lease toLease() {
         return new Lease(new RunId(run), place, setting, original);
     }
 }

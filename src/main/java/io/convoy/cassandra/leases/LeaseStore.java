@@ -24,23 +24,23 @@ class LeaseStore implements PanacheRepositoryBase<LeaseRow, LeaseRow.Key>, Lease
         on conflict do nothing
         """;
 
-    private final AuditLog audit;
+    private final AuditLog auditLog;
 
-    LeaseStore(AuditLog audit) {
-        this.audit = audit;
+    LeaseStore(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public List<Lease> of(ClusterName cluster) {
+    public List<Lease> listLeases(ClusterName cluster) {
         return list("cluster = ?1 order by place, setting", cluster.value()).stream()
-                .map(LeaseRow::lease)
+                .map(LeaseRow::toLease)
                 .toList();
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public List<ClusterName> clusters() {
+    public List<ClusterName> listClusters() {
         return getEntityManager()
                 .createQuery("select distinct l.cluster from LeaseRow l order by l.cluster", String.class)
                 .getResultList()
@@ -51,35 +51,35 @@ class LeaseStore implements PanacheRepositoryBase<LeaseRow, LeaseRow.Key>, Lease
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public void take(ClusterName cluster, Collection<Lease> leases) {
+    public void acquireLeases(ClusterName cluster, Collection<Lease> leases) {
         leases.forEach(lease -> getEntityManager()
                 .createNativeQuery(INSERT)
                 .setParameter("cluster", cluster.value())
-                .setParameter("place", lease.place())
+                .setParameter("place", lease.location())
                 .setParameter("setting", lease.setting())
-                .setParameter("original", lease.original())
+                .setParameter("original", lease.originalValue())
                 .setParameter("run", lease.run().value())
                 .executeUpdate());
-        record("lease.taken", cluster, leases);
+        recordInAuditLog("lease.taken", cluster, leases);
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public void end(ClusterName cluster, Collection<Lease> leases) {
-        leases.forEach(lease -> deleteById(new LeaseRow.Key(cluster.value(), lease.place(), lease.setting())));
-        record("lease.ended", cluster, leases);
+    public void releaseLeases(ClusterName cluster, Collection<Lease> leases) {
+        leases.forEach(lease -> deleteById(new LeaseRow.Key(cluster.value(), lease.location(), lease.setting())));
+        recordInAuditLog("lease.ended", cluster, leases);
     }
 
-    private void record(String act, ClusterName cluster, Collection<Lease> leases) {
+    private void recordInAuditLog(String action, ClusterName cluster, Collection<Lease> leases) {
         if (!leases.isEmpty()) {
-            audit.record(
+            auditLog.record(
                     Actor.CONVOY,
-                    act,
+                    action,
                     "cluster:" + cluster,
                     Map.of(
                             "settings",
                             leases.stream()
-                                    .map(lease -> lease.place() + " " + lease.setting() + " was " + lease.original())
+                                    .map(lease -> lease.location() + " " + lease.setting() + " was " + lease.originalValue())
                                     .toList()));
         }
     }

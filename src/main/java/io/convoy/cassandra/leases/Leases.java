@@ -10,16 +10,16 @@ import java.util.List;
  */
 public interface Leases {
 
-    List<Lease> of(ClusterName cluster);
+    List<Lease> listLeases(ClusterName cluster);
 
     /** Returns the clusters that have at least one lease. */
-    List<ClusterName> clusters();
+    List<ClusterName> listClusters();
 
     /**
      * Records leases. An existing lease keeps its original value, because the current value may be one that Convoy has
      * set.
      */
-    void take(ClusterName cluster, Collection<Lease> leases);
+    void acquireLeases(ClusterName cluster, Collection<Lease> leases);
 
-    void end(ClusterName cluster, Collection<Lease> leases);
+    void releaseLeases(ClusterName cluster, Collection<Lease> leases);
 }

@@ -3,9 +3,9 @@ package io.convoy.cassandra.link;
 import io.convoy.base.ClusterName;
 import io.convoy.cassandra.access.JumpCommand;
 import io.convoy.cassandra.access.NodeSockets;
-import io.convoy.cassandra.access.NodeWays;
+import io.convoy.cassandra.access.NodeConnectionSettings;
 import io.convoy.cassandra.model.Login;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Cluster;
@@ -23,44 +23,44 @@ import java.util.function.Function;
 /** Holds Convoy's connections to all Cassandra clusters, in one {@link ClusterConnections} for each cluster. */
 public final class CassandraConnections implements AutoCloseable {
 
-    private final Logins logins;
-    private final Patience patience;
-    private final Map<String, JumpCommand> commands;
-    private final TlsContexts contexts;
+    private final CassandraLogins logins;
+    private final Timeouts timeouts;
+    private final Map<String, JumpCommand> jumpCommands;
+    private final TlsContexts tlsContexts;
     private final CqlSessions sessions;
-    private final ExecutorService threads = Executors.newCachedThreadPool(daemons());
-    private final Map<ClusterName, ClusterConnections> links = new ConcurrentHashMap<>();
+    private final ExecutorService executor = Executors.newCachedThreadPool(createDaemonThreadFactory());
+    private final Map<ClusterName, ClusterConnections> connectionsByCluster = new ConcurrentHashMap<>();
 
     /**
      * Creates the registry without opening any connection.
      *
      * @param jumpCommands the commands that tunnel to JMX, by the names that inventories use
      */
-    public CassandraConnections(Logins logins, Patience patience, Map<String, JumpCommand> commands) {
+    public CassandraConnections(CassandraLogins logins, Timeouts timeouts, Map<String, JumpCommand> jumpCommands) {
         this.logins = logins;
-        this.patience = patience;
-        this.commands = Map.copyOf(commands);
-        this.contexts = new TlsContexts(logins.credentials()::find);
-        this.sessions = new CqlSessions(patience);
+        this.timeouts = timeouts;
+        this.jumpCommands = Map.copyOf(jumpCommands);
+        this.tlsContexts = new TlsContexts(logins.credentials()::findSecret);
+        this.sessions = new CqlSessions(timeouts);
     }
 
-    public CassandraConnections(Logins logins, Patience patience) {
-        this(logins, patience, Map.of());
+    public CassandraConnections(CassandraLogins logins, Timeouts timeouts) {
+        this(logins, timeouts, Map.of());
     }
 
     /**
      * Returns the shared connections to a cluster. They are replaced when the cluster's access settings, datacenters or
      * target have changed.
      */
-    public ClusterConnections to(Cluster cluster) {
-        return links.compute(cluster.name(), (name, known) -> {
-            if (known != null && sameWay(known.cluster(), cluster)) {
-                return known;
+    public ClusterConnections forCluster(Cluster cluster) {
+        return connectionsByCluster.compute(cluster.name(), (name, existing) -> {
+            if (existing != null && hasSameConnectionSettings(existing.cluster(), cluster)) {
+                return existing;
             }
-            if (known != null) {
-                known.close();
+            if (existing != null) {
+                existing.close();
             }
-            return open(cluster, logins::of);
+            return openConnections(cluster, logins::listCqlLogins);
         });
     }
 
@@ -68,8 +68,8 @@ public final class CassandraConnections implements AutoCloseable {
      * Opens separate connections to an untrusted cluster, without Convoy's own superuser login. The caller must close
      * them.
      */
-    public ClusterConnections once(Cluster cluster) {
-        return open(cluster, logins::ofStranger);
+    public ClusterConnections openForDiscovery(Cluster cluster) {
+        return openConnections(cluster, logins::listUntrustedLogins);
     }
 
     /**
@@ -78,68 +78,68 @@ public final class CassandraConnections implements AutoCloseable {
      * @throws UnreachableException if the connection fails before that is known
      */
     public boolean requiresLogin(Cluster cluster, Endpoint node) {
-        return sessions.requiresLogin(routed(ways(cluster).cql(node)));
+        return sessions.requiresLogin(requireAllowedRoute(createConnectionSettings(cluster).createCqlSockets(node)));
     }
 
-    public Logins logins() {
+    public CassandraLogins logins() {
         return logins;
     }
 
-    Patience patience() {
-        return patience;
+    Timeouts timeouts() {
+        return timeouts;
     }
 
     /** Returns the executor for querying several nodes in parallel. Its threads are daemons. */
-    public ExecutorService threads() {
-        return threads;
+    public ExecutorService executor() {
+        return executor;
     }
 
-    private NodeWays ways(Cluster cluster) {
-        return new NodeWays(
+    private NodeConnectionSettings createConnectionSettings(Cluster cluster) {
+        return new NodeConnectionSettings(
                 cluster,
-                contexts,
-                commands,
-                address -> logins.platforms().forwarding(cluster, address),
-                patience.connect());
+                tlsContexts,
+                jumpCommands,
+                address -> logins.platforms().createPortForwarder(cluster, address),
+                timeouts.connect());
     }
 
-    private ClusterConnections open(Cluster cluster, Function<Cluster, List<Login>> tried) {
-        NodeWays ways = ways(cluster);
+    private ClusterConnections openConnections(Cluster cluster, Function<Cluster, List<Login>> loginCandidates) {
+        NodeConnectionSettings settings = createConnectionSettings(cluster);
         return new ClusterConnections(
                 cluster,
-                endpoint -> sessions.open(routed(ways.cql(endpoint)), tried.apply(cluster)),
-                address -> new JmxNode(jmxTarget(cluster, address, ways.jmx(address)), threads, patience),
-                () -> logins.platforms().endpoints(cluster));
+                endpoint -> sessions.openNode(requireAllowedRoute(settings.createCqlSockets(endpoint)), loginCandidates.apply(cluster)),
+                address -> new JmxNode(createJmxTarget(cluster, address, settings.createJmxSockets(address)), executor, timeouts),
+                () -> logins.platforms().listEndpoints(cluster));
     }
 
-    private static NodeSockets routed(NodeSockets sockets) {
-        objection(sockets).ifPresent(objection -> {
-            throw new UnreachableException(objection);
+    private static NodeSockets requireAllowedRoute(NodeSockets sockets) {
+        findRouteViolation(sockets).ifPresent(violation -> {
+            throw new UnreachableException(violation);
         });
         return sockets;
     }
 
-    private static Optional<String> objection(NodeSockets sockets) {
+    private static Optional<String> findRouteViolation(NodeSockets sockets) {
         return CredentialsPolicy.fromConfig()
                 .findObjection(sockets.listener().endpoint().host());
     }
 
-    private JmxNode.Target jmxTarget(Cluster cluster, String address, NodeSockets sockets) {
+    private JmxNode.JmxTarget createJmxTarget(Cluster cluster, String address, NodeSockets sockets) {
         Optional<Login> login =
-                logins.jmx(cluster).filter(ignored -> objection(sockets).isEmpty());
-        return new JmxNode.Target(address, sockets, login);
+                logins.findJmxLogin(cluster).filter(ignored -> findRouteViolation(sockets).isEmpty());
+        return new JmxNode.JmxTarget(address, sockets, login);
     }
 
-    private static boolean sameWay(Cluster one, Cluster other) {
-        return one.access().equals(other.access())
-                && one.datacenters().equals(other.datacenters())
-                && one.target().equals(other.target());
+    private static boolean hasSameConnectionSettings(Cluster first, Cluster second) {
+        return first.access().equals(second.access())
+                && first.datacenters().equals(second.datacenters())
+                && first.target().equals(second.target());
     }
 
-    private static ThreadFactory daemons() {
-        AtomicInteger number = new AtomicInteger();
+    private static ThreadFactory createDaemonThreadFactory() {
+        AtomicInteger threadNumber = new AtomicInteger();
         return task -> {
-            Thread thread = new Thread(task, "convoy-cassandra-" + number.incrementAndGet());
+            Thread thread = new Thread(task, "convoy-cassandra-" + threadNumber.incrementAndGet());
             thread.setDaemon(true);
             return thread;
         };
@@ -147,8 +147,8 @@ public final class CassandraConnections implements AutoCloseable {
 
     @Override
     public void close() {
-        links.values().forEach(ClusterConnections::close);
+        connectionsByCluster.values().forEach(ClusterConnections::close);
         sessions.close();
-        threads.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.link;
 
 import io.convoy.cassandra.access.JumpCommand;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public interface CassandraSettings {
                         Map.Entry::getKey, command -> JumpCommand.parse(command.getKey(), command.getValue())));
     }
 
-    default Patience patience() {
-        return new Patience(connectTimeout(), answerTimeout(), schemaChangeTimeout());
+    default Timeouts timeouts() {
+        return new Timeouts(connectTimeout(), answerTimeout(), schemaChangeTimeout());
     }
 }

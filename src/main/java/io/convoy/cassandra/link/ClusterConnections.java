@@ -1,7 +1,7 @@
 package io.convoy.cassandra.link;
 
-import io.convoy.cassandra.model.Allowance;
-import io.convoy.cassandra.model.ClientHabits;
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
+import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import java.util.Collection;
@@ -24,13 +24,13 @@ public final class ClusterConnections implements AutoCloseable {
     private final Cluster cluster;
     private final Function<Endpoint, CqlNode> openCql;
     private final Function<String, JmxNode> openJmx;
-    private final Supplier<List<Endpoint>> platform;
-    private final ContactPoints doors;
-    private final KnownRanges ranges = new KnownRanges();
-    private final ClientWaits clients = new ClientWaits();
-    private final RequestSamples requests = new RequestSamples();
-    private final Map<Endpoint, PinnedSession> sessions = new ConcurrentHashMap<>();
-    private final Map<String, JmxNode> jmx = new ConcurrentHashMap<>();
+    private final Supplier<List<Endpoint>> platformEndpoints;
+    private final ContactPoints contactPoints;
+    private final TokenRangeCache rangeCache = new TokenRangeCache();
+    private final ClientLatencyMonitor latencyMonitor = new ClientLatencyMonitor();
+    private final ConsistencyLevelSampler requestSampler = new ConsistencyLevelSampler();
+    private final Map<Endpoint, LazyCqlSession> sessions = new ConcurrentHashMap<>();
+    private final Map<String, JmxNode> jmxNodes = new ConcurrentHashMap<>();
 
     /**
      * Creates the holder without opening any connection.
@@ -41,12 +41,12 @@ public final class ClusterConnections implements AutoCloseable {
             Cluster cluster,
             Function<Endpoint, CqlNode> openCql,
             Function<String, JmxNode> openJmx,
-            Supplier<List<Endpoint>> platform) {
+            Supplier<List<Endpoint>> platformEndpoints) {
         this.cluster = cluster;
         this.openCql = openCql;
         this.openJmx = openJmx;
-        this.platform = platform;
-        this.doors = new ContactPoints(cluster);
+        this.platformEndpoints = platformEndpoints;
+        this.contactPoints = new ContactPoints(cluster);
     }
 
     Cluster cluster() {
@@ -57,65 +57,65 @@ public final class ClusterConnections implements AutoCloseable {
      * Returns a CQL session to any node that responds. It tries known members, contact points, the inventory's nodes
      * and finally the platform's nodes.
      */
-    public CqlNode anyCql() {
-        Map<Endpoint, String> silent = new LinkedHashMap<>();
-        return answering(doors.all(), silent)
-                .or(() -> answering(platform.get(), silent))
+    public CqlNode connectToAnyNode() {
+        Map<Endpoint, String> failures = new LinkedHashMap<>();
+        return findResponsiveNode(contactPoints.listCandidates(), failures)
+                .or(() -> findResponsiveNode(platformEndpoints.get(), failures))
                 .orElseThrow(() -> new UnreachableClusterException("No node of " + cluster.name() + " answers CQL: "
-                        + (silent.isEmpty()
+                        + (failures.isEmpty()
                                 ? "the inventory names no contact point"
-                                : String.join("; ", silent.values()))));
+                                : String.join("; ", failures.values()))));
     }
 
-    private Optional<CqlNode> answering(Collection<Endpoint> endpoints, Map<Endpoint, String> silent) {
+    private Optional<CqlNode> findResponsiveNode(Collection<Endpoint> endpoints, Map<Endpoint, String> failures) {
         for (Endpoint endpoint : endpoints) {
-            if (silent.containsKey(endpoint)) {
+            if (failures.containsKey(endpoint)) {
                 continue;
             }
             try {
-                CqlNode node = cql(endpoint);
-                node.rows("SELECT key FROM system.local");
-                doors.answered(endpoint);
+                CqlNode node = cqlNode(endpoint);
+                node.queryRows("SELECT key FROM system.local");
+                contactPoints.recordResponsive(endpoint);
                 return Optional.of(node);
             } catch (UnreachableException e) {
-                silent.put(endpoint, String.valueOf(e.getMessage()));
+                failures.put(endpoint, String.valueOf(e.getMessage()));
             }
         }
         return Optional.empty();
     }
 
     /** Returns the CQL session to the node with this address. */
-    public CqlNode cql(String address) {
-        return cql(doors.of(address));
+    public CqlNode cqlNode(String address) {
+        return cqlNode(contactPoints.endpointOf(address));
     }
 
-    CqlNode cql(Endpoint endpoint) {
-        return sessions.computeIfAbsent(endpoint, ignored -> new PinnedSession(() -> openCql.apply(endpoint)))
-                .node();
+    CqlNode cqlNode(Endpoint endpoint) {
+        return sessions.computeIfAbsent(endpoint, ignored -> new LazyCqlSession(() -> openCql.apply(endpoint)))
+                .getOrOpen();
     }
 
-    public KnownRanges ranges() {
-        return ranges;
+    public TokenRangeCache rangeCache() {
+        return rangeCache;
     }
 
     /** Returns how much work Convoy may run concurrently on these nodes, based on their current client latency. */
-    public Allowance allowance(Collection<String> nodes, Executor threads) {
-        return clients.allowance(nodes, this::jmx, threads);
+    public AdaptiveConcurrencyLimit updateConcurrencyLimit(Collection<String> nodes, Executor executor) {
+        return latencyMonitor.updateConcurrencyLimit(nodes, this::storageService, executor);
     }
 
     /**
      * Returns the consistency levels that clients use on these nodes. Rates are known only from the second sample on.
      */
-    public ClientHabits habits(Collection<String> nodes, Executor threads) {
-        return requests.look(nodes, node -> RequestMetrics.of(jmxNode(node), new NodeViews(cql(node))), threads);
+    public ClientConsistencyUsage sampleClientUsage(Collection<String> nodes, Executor executor) {
+        return requestSampler.sampleIfDue(nodes, node -> RequestMetrics.readCounts(jmxNode(node), new NodeLocalTables(cqlNode(node))), executor);
     }
 
-    public StorageService jmx(String address) {
+    public StorageService storageService(String address) {
         return new StorageService(jmxNode(address));
     }
 
     public JmxNode jmxNode(String address) {
-        return jmx.computeIfAbsent(address, openJmx);
+        return jmxNodes.computeIfAbsent(address, openJmx);
     }
 
     /**
@@ -123,40 +123,40 @@ public final class ClusterConnections implements AutoCloseable {
      *
      * @param ring the native transport endpoint of each node, by the address that its peers know
      */
-    public void remember(Map<String, Endpoint> ring) {
-        doors.remember(ring);
-        ranges.remember(ring.keySet());
-        Set<Endpoint> usable = doors.all();
+    public void updateRing(Map<String, Endpoint> ring) {
+        contactPoints.updateMembers(ring);
+        rangeCache.updateMembers(ring.keySet());
+        Set<Endpoint> usableEndpoints = contactPoints.listCandidates();
         List.copyOf(sessions.keySet()).stream()
-                .filter(endpoint -> !usable.contains(endpoint))
+                .filter(endpoint -> !usableEndpoints.contains(endpoint))
                 .forEach(this::closeSession);
-        List.copyOf(jmx.keySet()).stream()
+        List.copyOf(jmxNodes.keySet()).stream()
                 .filter(address -> !ring.containsKey(address))
                 .forEach(this::closeJmx);
     }
 
     /** Closes all CQL sessions, so that they are reopened with the logins that are valid then. */
-    public void logInAgain() {
+    public void resetSessions() {
         List.copyOf(sessions.keySet()).forEach(this::closeSession);
     }
 
     private void closeSession(Endpoint endpoint) {
-        PinnedSession gone = sessions.remove(endpoint);
-        if (gone != null) {
-            gone.close();
+        LazyCqlSession session = sessions.remove(endpoint);
+        if (session != null) {
+            session.close();
         }
     }
 
     private void closeJmx(String address) {
-        JmxNode gone = jmx.remove(address);
-        if (gone != null) {
-            gone.close();
+        JmxNode node = jmxNodes.remove(address);
+        if (node != null) {
+            node.close();
         }
     }
 
     @Override
     public void close() {
-        logInAgain();
-        List.copyOf(jmx.keySet()).forEach(this::closeJmx);
+        resetSessions();
+        List.copyOf(jmxNodes.keySet()).forEach(this::closeJmx);
     }
 }

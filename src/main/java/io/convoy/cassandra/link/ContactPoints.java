@@ -22,39 +22,39 @@ public final class ContactPoints {
 
     private final Cluster cluster;
     private final Map<String, Endpoint> members = new ConcurrentHashMap<>();
-    private volatile @Nullable Endpoint lastAnswered;
+    private volatile @Nullable Endpoint lastResponsive;
 
     ContactPoints(Cluster cluster) {
         this.cluster = cluster;
     }
 
     /** Returns the CQL endpoint of a node, given the address by which its peers know it. */
-    Endpoint of(String address) {
+    Endpoint endpointOf(String address) {
         return members.getOrDefault(address, presumedEndpoint(address));
     }
 
-    void answered(Endpoint endpoint) {
-        lastAnswered = endpoint;
+    void recordResponsive(Endpoint endpoint) {
+        lastResponsive = endpoint;
     }
 
-    void remember(Map<String, Endpoint> ring) {
+    void updateMembers(Map<String, Endpoint> ring) {
         members.keySet().retainAll(ring.keySet());
         members.putAll(ring);
     }
 
-    Set<Endpoint> all() {
-        Set<Endpoint> doors = new LinkedHashSet<>();
-        Optional.ofNullable(lastAnswered)
+    Set<Endpoint> listCandidates() {
+        Set<Endpoint> candidates = new LinkedHashSet<>();
+        Optional.ofNullable(lastResponsive)
                 .filter(endpoint -> members.isEmpty() || members.containsValue(endpoint))
-                .ifPresent(doors::add);
-        doors.addAll(members.values());
-        doors.addAll(cluster.access().map(Access::contactPoints).orElse(List.of()));
+                .ifPresent(candidates::add);
+        candidates.addAll(members.values());
+        candidates.addAll(cluster.access().map(Access::contactPoints).orElse(List.of()));
         datacenters()
                 .flatMap(datacenter -> datacenter.nodes(cluster.name()).stream())
                 .flatMap(node -> node.address().stream())
                 .map(this::presumedEndpoint)
-                .forEach(doors::add);
-        return doors;
+                .forEach(candidates::add);
+        return candidates;
     }
 
     /**
@@ -62,14 +62,14 @@ public final class ContactPoints {
      * its provisioning order, and any other node the port of the contact points.
      */
     private Endpoint presumedEndpoint(String address) {
-        boolean isNew = cluster.target().stream()
+        boolean isTargetNode = cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
                 .flatMap(planned -> planned.datacenter().nodes(cluster.name()).stream())
                 .anyMatch(node -> node.address().equals(Optional.of(address)));
         int port = Optional.ofNullable(Provisioning.of(cluster).settings().get("native_transport_port"))
-                .filter(chosen -> isNew && chosen.matches("[1-9]\\d{0,4}"))
+                .filter(configuredPort -> isTargetNode && configuredPort.matches("[1-9]\\d{0,4}"))
                 .map(Integer::valueOf)
-                .filter(chosen -> chosen <= 0xFFFF)
+                .filter(configuredPort -> configuredPort <= 0xFFFF)
                 .or(() -> cluster.access()
                         .flatMap(access -> access.contactPoints().stream().findFirst())
                         .map(Endpoint::port))

@@ -9,7 +9,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
 import io.convoy.cassandra.model.Login;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Endpoint;
 import java.time.Duration;
 import java.util.List;
@@ -22,20 +22,20 @@ public final class CqlNode {
     private final Endpoint endpoint;
     private final Login login;
     private final CqlSession session;
-    private final Patience patience;
-    private final Function<Login, CqlNode> others;
+    private final Timeouts timeouts;
+    private final Function<Login, CqlNode> sessionOpener;
 
     /**
      * Wraps an open session.
      *
      * @param sessionOpener opens another session to the same node with a different login
      */
-    CqlNode(Endpoint endpoint, Login login, CqlSession session, Patience patience, Function<Login, CqlNode> others) {
+    CqlNode(Endpoint endpoint, Login login, CqlSession session, Timeouts timeouts, Function<Login, CqlNode> sessionOpener) {
         this.endpoint = endpoint;
         this.login = login;
         this.session = session;
-        this.patience = patience;
-        this.others = others;
+        this.timeouts = timeouts;
+        this.sessionOpener = sessionOpener;
     }
 
     public Endpoint endpoint() {
@@ -48,30 +48,30 @@ public final class CqlNode {
     }
 
     /** Opens a new session to the same node with a different login. The caller must close it. */
-    public CqlNode as(Login other) {
-        return others.apply(other);
+    public CqlNode openSessionAs(Login otherLogin) {
+        return sessionOpener.apply(otherLogin);
     }
 
     /** Runs a query and returns all its rows. Use it only for small results. */
-    public List<Row> rows(String query, Object... values) {
+    public List<Row> queryRows(String query, Object... values) {
         // Consistency level ONE lets any remaining replica serve the role tables. All other queried tables are local to
         // the node.
         SimpleStatement statement =
                 SimpleStatement.newInstance(query, values).setConsistencyLevel(DefaultConsistencyLevel.ONE);
-        return run(statement, patience.answer());
+        return executeStatement(statement, timeouts.response());
     }
 
     /**
      * Executes a schema or role change. It returns when the nodes agree on the schema or the coordinator has stopped
      * waiting for that.
      */
-    public void change(String statement) {
-        run(SimpleStatement.newInstance(statement), patience.schemaChange());
+    public void executeSchemaChange(String statement) {
+        executeStatement(SimpleStatement.newInstance(statement), timeouts.schemaChange());
     }
 
-    private List<Row> run(SimpleStatement statement, Duration limit) {
+    private List<Row> executeStatement(SimpleStatement statement, Duration timeout) {
         try {
-            return session.execute(statement.setTimeout(limit).setIdempotent(false))
+            return session.execute(statement.setTimeout(timeout).setIdempotent(false))
                     .all();
         } catch (NoNodeAvailableException e) {
             // The node is down or was restarted. The session is closed, because a new one finds out immediately, while
@@ -79,22 +79,22 @@ public final class CqlNode {
             close();
             throw new UnreachableException("CQL of " + endpoint + " lost its connection", e);
         } catch (AllNodesFailedException e) {
-            throw objection(e)
-                    .<RuntimeException>map(why -> new NodeRefusedException(endpoint.host(), why, e))
+            throw findCoordinatorError(e)
+                    .<RuntimeException>map(reason -> new NodeRefusedException(endpoint.host(), reason, e))
                     .orElseGet(() -> new UnreachableException("CQL of " + endpoint + " gave no answer", e));
         } catch (CoordinatorException e) {
-            throw new NodeRefusedException(endpoint.host(), UnreachableException.reason(e), e);
+            throw new NodeRefusedException(endpoint.host(), UnreachableException.rootCauseMessage(e), e);
         } catch (DriverException e) {
             throw new UnreachableException("CQL of " + endpoint + " gave no answer", e);
         }
     }
 
     /** Returns the node's own error, which the driver wraps in a generic failure of all nodes. */
-    private static Optional<String> objection(AllNodesFailedException e) {
+    private static Optional<String> findCoordinatorError(AllNodesFailedException e) {
         return e.getAllErrors().values().stream()
                 .flatMap(List::stream)
                 .filter(CoordinatorException.class::isInstance)
-                .map(UnreachableException::reason)
+                .map(UnreachableException::rootCauseMessage)
                 .findFirst();
     }
 

@@ -15,10 +15,10 @@ import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import com.datastax.oss.driver.internal.core.context.DefaultDriverContext;
 import com.datastax.oss.driver.internal.core.context.NettyOptions;
 import io.convoy.base.DurationText;
-import io.convoy.cassandra.access.FailedLayer;
+import io.convoy.cassandra.access.ConnectionDiagnosis;
 import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NodeRoute.Tls;
 import java.io.IOException;
@@ -43,99 +43,99 @@ final class CqlSessions implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(CqlSessions.class);
 
-    private final SharedNetty netty = new SharedNetty();
-    private final Patience patience;
+    private final SharedNettyOptions netty = new SharedNettyOptions();
+    private final Timeouts timeouts;
     private @Nullable DriverConfigLoader sharedConfiguration;
 
-    CqlSessions(Patience patience) {
-        this.patience = patience;
+    CqlSessions(Timeouts timeouts) {
+        this.timeouts = timeouts;
     }
 
     /** Tries the logins in order and returns a session for the first one that the node accepts. */
-    CqlNode open(NodeSockets sockets, List<Login> logins) {
+    CqlNode openNode(NodeSockets sockets, List<Login> logins) {
         Endpoint endpoint = sockets.listener().endpoint();
-        UnreachableException refused = new UnreachableException("There is no login for CQL of " + endpoint);
+        UnreachableException lastFailure = new UnreachableException("There is no login for CQL of " + endpoint);
         for (Login login : logins) {
             try {
                 return new CqlNode(
                         endpoint,
                         login,
-                        session(sockets, Optional.of(login)),
-                        patience,
-                        other -> open(sockets, List.of(other)));
+                        openSession(sockets, Optional.of(login)),
+                        timeouts,
+                        otherLogin -> openNode(sockets, List.of(otherLogin)));
             } catch (AllNodesFailedException e) {
-                refused = failed(sockets, Optional.of(login), firstError(e));
+                lastFailure = toUnreachableException(sockets, Optional.of(login), firstError(e));
                 if (!(firstError(e) instanceof AuthenticationException)) {
-                    throw refused;
+                    throw lastFailure;
                 }
                 LOG.debugf("%s does not accept the login %s", endpoint, login);
             }
         }
-        throw refused;
+        throw lastFailure;
     }
 
     /** Returns whether the node requires a new connection to log in. No credentials are sent. */
     boolean requiresLogin(NodeSockets sockets) {
         try {
-            var unused = session(sockets, Optional.empty()).closeAsync();
+            var unused = openSession(sockets, Optional.empty()).closeAsync();
             return false;
         } catch (AllNodesFailedException e) {
             if (firstError(e) instanceof AuthenticationException) {
                 return true;
             }
-            throw failed(sockets, Optional.empty(), firstError(e));
+            throw toUnreachableException(sockets, Optional.empty(), firstError(e));
         }
     }
 
-    private static UnreachableException failed(NodeSockets sockets, Optional<Login> login, Throwable thrown) {
+    private static UnreachableException toUnreachableException(NodeSockets sockets, Optional<Login> login, Throwable cause) {
         return new UnreachableException(
                 sockets.listener() + login.map(user -> " as " + user).orElse("") + ": "
-                        + FailedLayer.explain(thrown, sockets).orElseGet(() -> UnreachableException.reason(thrown)));
+                        + ConnectionDiagnosis.explainFailure(cause, sockets).orElseGet(() -> UnreachableException.rootCauseMessage(cause)));
     }
 
-    private CqlSession session(NodeSockets sockets, Optional<Login> login) {
+    private CqlSession openSession(NodeSockets sockets, Optional<Login> login) {
         Endpoint endpoint = sockets.listener().endpoint();
         CqlSessionBuilder builder = new PinnedSessionBuilder(netty)
-                .withSslEngineFactory(encryption(sockets))
+                .withSslEngineFactory(createSslEngineFactory(sockets))
                 .addContactPoint(new InetSocketAddress(endpoint.host(), endpoint.port()))
                 .withApplicationName(APPLICATION_NAME)
-                .withNodeDistanceEvaluator((node, datacenter) -> distance(node, endpoint))
-                .withConfigLoader(configuration());
+                .withNodeDistanceEvaluator((node, datacenter) -> distanceOf(node, endpoint))
+                .withConfigLoader(createDriverConfig());
         login.ifPresent(user -> builder.withAuthCredentials(user.user(), user.password()));
-        var opening = builder.buildAsync().toCompletableFuture();
+        var sessionFuture = builder.buildAsync().toCompletableFuture();
         try {
-            return opening.get(patience.connect().plus(patience.answer()).toMillis(), TimeUnit.MILLISECONDS);
+            return sessionFuture.get(timeouts.connect().plus(timeouts.response()).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            var unused = opening.thenAccept(CqlSession::closeAsync);
-            throw failed(
+            var unused = sessionFuture.thenAccept(CqlSession::closeAsync);
+            throw toUnreachableException(
                     sockets,
                     login,
                     new SocketTimeoutException("no session within "
-                            + DurationText.format(patience.connect().plus(patience.answer()))));
+                            + DurationText.format(timeouts.connect().plus(timeouts.response()))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableException("Interrupted while connecting to CQL of " + endpoint);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof AllNodesFailedException failed) {
-                throw failed;
+            if (e.getCause() instanceof AllNodesFailedException failure) {
+                throw failure;
             }
             throw new UnreachableException("CQL of " + endpoint + " cannot be reached", e);
         }
     }
 
-    private static @Nullable SslEngineFactory encryption(NodeSockets sockets) {
+    private static @Nullable SslEngineFactory createSslEngineFactory(NodeSockets sockets) {
         Tls tls = sockets.listener().tls().orElse(null);
         try {
             return tls == null
                     ? null
-                    : new ProgrammaticSslEngineFactory(sockets.context(tls), null, tls.checksNames(), false);
+                    : new ProgrammaticSslEngineFactory(sockets.createSslContext(tls), null, tls.checksNames(), false);
         } catch (IOException e) {
             throw new UnreachableException(sockets.listener().toString(), e);
         }
     }
 
     /** Parsing the driver's defaults takes longer than opening a session, so all sessions share one configuration. */
-    private synchronized DriverConfigLoader configuration() {
+    private synchronized DriverConfigLoader createDriverConfig() {
         if (sharedConfiguration == null) {
             sharedConfiguration = new FixedConfigLoader(parseConfiguration().getInitialConfig());
         }
@@ -145,12 +145,12 @@ final class CqlSessions implements AutoCloseable {
     private DriverConfigLoader parseConfiguration() {
         return DriverConfigLoader.programmaticBuilder()
                 .withString(DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, "BasicLoadBalancingPolicy")
-                .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, patience.connect())
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, patience.answer())
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, patience.answer())
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, patience.answer())
+                .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, timeouts.connect())
+                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, timeouts.response())
+                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, timeouts.response())
+                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, timeouts.response())
                 .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(10))
-                .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, patience.answer())
+                .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, timeouts.response())
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
                 // Convoy reads the schema and tokens itself, because the driver's cached metadata lags behind.
@@ -160,7 +160,7 @@ final class CqlSessions implements AutoCloseable {
                 .build();
     }
 
-    private static NodeDistance distance(Node node, Endpoint endpoint) {
+    private static NodeDistance distanceOf(Node node, Endpoint endpoint) {
         SocketAddress address = node.getEndPoint().resolve();
         return address instanceof InetSocketAddress inet
                         && inet.getPort() == endpoint.port()
@@ -174,11 +174,11 @@ final class CqlSessions implements AutoCloseable {
                 .equals(new InetSocketAddress(host, 0).getAddress().getHostAddress());
     }
 
-    private static Throwable firstError(AllNodesFailedException failed) {
-        return failed.getAllErrors().values().stream()
+    private static Throwable firstError(AllNodesFailedException failure) {
+        return failure.getAllErrors().values().stream()
                 .flatMap(List::stream)
                 .findFirst()
-                .orElse(failed);
+                .orElse(failure);
     }
 
     @Override
@@ -188,9 +188,9 @@ final class CqlSessions implements AutoCloseable {
 
     private static final class PinnedSessionBuilder extends CqlSessionBuilder {
 
-        private final SharedNetty netty;
+        private final SharedNettyOptions netty;
 
-        PinnedSessionBuilder(SharedNetty netty) {
+        PinnedSessionBuilder(SharedNettyOptions netty) {
             this.netty = netty;
         }
 

@@ -1,10 +1,10 @@
 package io.convoy.cassandra.link;
 
 import io.convoy.base.DurationText;
-import io.convoy.cassandra.access.FailedLayer;
+import io.convoy.cassandra.access.ConnectionDiagnosis;
 import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.jmx.UntrustedJmx;
 import io.convoy.jmx.HostSockets;
 import java.io.IOException;
@@ -31,29 +31,29 @@ public final class JmxNode implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(JmxNode.class);
 
-    private final Target target;
-    private final ExecutorService threads;
-    private final Patience patience;
+    private final JmxTarget target;
+    private final ExecutorService executor;
+    private final Timeouts timeouts;
     private final AtomicReference<@Nullable JMXConnector> connector = new AtomicReference<>();
-    private volatile @Nullable Future<?> unanswered;
+    private volatile @Nullable Future<?> timedOutCall;
 
     /**
      * The JMX endpoint of a node and the login for it.
      *
      * @param address the address by which the node's peers know it
      */
-    record Target(String address, NodeSockets sockets, Optional<Login> login) {}
+    record JmxTarget(String address, NodeSockets sockets, Optional<Login> login) {}
 
     /** A call to the node's MBean server. */
     @FunctionalInterface
-    public interface Question<T> {
-        T ask(MBeanServerConnection beans) throws IOException, JMException;
+    public interface JmxCall<T> {
+        T invoke(MBeanServerConnection beans) throws IOException, JMException;
     }
 
-    JmxNode(Target target, ExecutorService threads, Patience patience) {
+    JmxNode(JmxTarget target, ExecutorService executor, Timeouts timeouts) {
         this.target = target;
-        this.threads = threads;
-        this.patience = patience;
+        this.executor = executor;
+        this.timeouts = timeouts;
     }
 
     public String address() {
@@ -66,23 +66,23 @@ public final class JmxNode implements AutoCloseable {
      * @throws NodeRefusedException if Cassandra rejects the call
      * @throws UnreachableException for any other failure
      */
-    public <T> T ask(Question<T> question) {
-        Future<?> earlier = unanswered;
-        if (earlier != null && !earlier.isDone()) {
+    public <T> T call(JmxCall<T> jmxCall) {
+        Future<?> pendingCall = timedOutCall;
+        if (pendingCall != null && !pendingCall.isDone()) {
             throw new UnreachableException("JMX of " + address() + " has not answered an earlier request yet");
         }
-        Future<T> answer = threads.submit(() -> UntrustedJmx.callFiltered(() -> askNow(question)));
+        Future<T> result = executor.submit(() -> UntrustedJmx.callFiltered(() -> callOnSharedConnection(jmxCall)));
         try {
-            return answer.get(patience.answer().toMillis(), TimeUnit.MILLISECONDS);
+            return result.get(timeouts.response().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            unanswered = answer;
+            timedOutCall = result;
             throw new UnreachableException(
-                    "JMX of " + address() + " gave no answer within " + DurationText.format(patience.answer()));
+                    "JMX of " + address() + " gave no answer within " + DurationText.format(timeouts.response()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableException("Interrupted while asking JMX of " + address());
         } catch (ExecutionException e) {
-            throw translated(e);
+            throw translateFailure(e);
         }
     }
 
@@ -92,12 +92,12 @@ public final class JmxNode implements AutoCloseable {
      *
      * @return a future with the node's error, or with empty if the operation succeeded or its result is unknown
      */
-    Future<Optional<String>> begin(Question<?> question) {
-        return threads.submit(() -> {
+    Future<Optional<String>> startOperation(JmxCall<?> jmxCall) {
+        return executor.submit(() -> {
             try {
-                return UntrustedJmx.callFiltered(() -> untilItEnds(question));
+                return UntrustedJmx.callFiltered(() -> callOnNewConnection(jmxCall));
             } catch (MBeanException | RuntimeMBeanException e) {
-                return Optional.of(UnreachableException.reason(e));
+                return Optional.of(UnreachableException.rootCauseMessage(e));
             } catch (IOException | JMException e) {
                 LOG.debugf(
                         "Convoy no longer receives notifications about operations on %s: %s", address(), e.toString());
@@ -106,9 +106,9 @@ public final class JmxNode implements AutoCloseable {
         });
     }
 
-    private Optional<String> untilItEnds(Question<?> question) throws IOException, JMException {
-        try (JMXConnector own = connect()) {
-            question.ask(own.getMBeanServerConnection());
+    private Optional<String> callOnNewConnection(JmxCall<?> jmxCall) throws IOException, JMException {
+        try (JMXConnector dedicatedConnector = openConnector()) {
+            jmxCall.invoke(dedicatedConnector.getMBeanServerConnection());
             return Optional.empty();
         }
     }
@@ -117,41 +117,41 @@ public final class JmxNode implements AutoCloseable {
      * Starts an operation like {@link #startOperation}, but waits without a time limit for its result, because the node
      * keeps no record of it. The future fails if the node rejects the call or the response is lost.
      */
-    <T> Future<T> beginAndHear(Question<T> question) {
-        return threads.submit(() -> UntrustedJmx.callFiltered(() -> {
-            try (JMXConnector own = connect(target.sockets().withLongTimeout())) {
-                return question.ask(own.getMBeanServerConnection());
+    <T> Future<T> startOperationForResult(JmxCall<T> jmxCall) {
+        return executor.submit(() -> UntrustedJmx.callFiltered(() -> {
+            try (JMXConnector dedicatedConnector = openConnector(target.sockets().withLongTimeout())) {
+                return jmxCall.invoke(dedicatedConnector.getMBeanServerConnection());
             }
         }));
     }
 
-    private <T> T askNow(Question<T> question) throws IOException, JMException {
-        JMXConnector open = connector.get();
-        if (open != null) {
+    private <T> T callOnSharedConnection(JmxCall<T> jmxCall) throws IOException, JMException {
+        JMXConnector openConnector = connector.get();
+        if (openConnector != null) {
             try {
-                return question.ask(open.getMBeanServerConnection());
+                return jmxCall.invoke(openConnector.getMBeanServerConnection());
             } catch (IOException e) {
                 // The node may have been restarted, so the call is repeated on a new connection.
                 close();
             }
         }
-        return question.ask(reconnected().getMBeanServerConnection());
+        return jmxCall.invoke(getOrConnect().getMBeanServerConnection());
     }
 
-    private synchronized JMXConnector reconnected() throws IOException {
-        JMXConnector open = connector.get();
-        if (open == null) {
-            open = connect();
-            connector.set(open);
+    private synchronized JMXConnector getOrConnect() throws IOException {
+        JMXConnector openConnector = connector.get();
+        if (openConnector == null) {
+            openConnector = openConnector();
+            connector.set(openConnector);
         }
-        return open;
+        return openConnector;
     }
 
-    private JMXConnector connect() throws IOException {
-        return connect(target.sockets());
+    private JMXConnector openConnector() throws IOException {
+        return openConnector(target.sockets());
     }
 
-    private JMXConnector connect(HostSockets sockets) throws IOException {
+    private JMXConnector openConnector(HostSockets sockets) throws IOException {
         return UntrustedJmx.connect(
                 target.address(),
                 sockets,
@@ -159,31 +159,31 @@ public final class JmxNode implements AutoCloseable {
                 target.login().map(login -> new String[] {login.user(), login.password()}));
     }
 
-    private RuntimeException translated(ExecutionException e) {
-        Throwable thrown = e.getCause();
-        if (thrown instanceof MBeanException || thrown instanceof RuntimeMBeanException) {
-            return new NodeRefusedException(address(), UnreachableException.reason(e), e);
+    private RuntimeException translateFailure(ExecutionException e) {
+        Throwable cause = e.getCause();
+        if (cause instanceof MBeanException || cause instanceof RuntimeMBeanException) {
+            return new NodeRefusedException(address(), UnreachableException.rootCauseMessage(e), e);
         }
-        if (thrown instanceof JMException) {
-            return new NodeRefusedException(address(), thrown.toString(), e);
+        if (cause instanceof JMException) {
+            return new NodeRefusedException(address(), cause.toString(), e);
         }
         return new UnreachableException("JMX of " + address() + ": "
-                + FailedLayer.explain(e, target.sockets()).orElseGet(() -> UnreachableException.reason(e)));
+                + ConnectionDiagnosis.explainFailure(e, target.sockets()).orElseGet(() -> UnreachableException.rootCauseMessage(e)));
     }
 
     @Override
     public void close() {
         // This method is not synchronized, so that it never waits for a thread that is connecting to a hung node.
-        JMXConnector open = connector.getAndSet(null);
-        if (open != null) {
-            threads.execute(() -> closeQuietly(open));
+        JMXConnector openConnector = connector.getAndSet(null);
+        if (openConnector != null) {
+            executor.execute(() -> closeQuietly(openConnector));
         }
     }
 
-    private void closeQuietly(JMXConnector open) {
+    private void closeQuietly(JMXConnector openConnector) {
         try {
             UntrustedJmx.callFiltered(() -> {
-                open.close();
+                openConnector.close();
                 return true;
             });
         } catch (IOException | JMException e) {

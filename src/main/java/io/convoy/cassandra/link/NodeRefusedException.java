@@ -3,15 +3,15 @@ package io.convoy.cassandra.link;
 /** Thrown when a node was reached but rejected the request. */
 public final class NodeRefusedException extends RuntimeException {
 
-    private final String objection;
+    private final String nodeMessage;
 
-    NodeRefusedException(String address, String objection, Throwable cause) {
-        super(address + " refused: " + objection, cause);
-        this.objection = objection;
+    NodeRefusedException(String address, String nodeMessage, Throwable cause) {
+        super(address + " refused: " + nodeMessage, cause);
+        this.nodeMessage = nodeMessage;
     }
 
     /** Returns Cassandra's own error message. */
-    public String objection() {
-        return objection;
+    public String nodeMessage() {
+        return nodeMessage;
     }
 }

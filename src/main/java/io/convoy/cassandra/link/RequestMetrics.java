@@ -1,6 +1,6 @@
 package io.convoy.cassandra.link;
 
-import io.convoy.cassandra.model.CrossingLevel;
+import io.convoy.cassandra.model.CrossDatacenterLevel;
 import io.convoy.cassandra.model.RequestCounts;
 import java.io.IOException;
 import java.util.Arrays;
@@ -19,24 +19,24 @@ import javax.management.ObjectName;
 /** Reads a node's counters of the requests that it coordinates. Table scans have no counter per consistency level. */
 public final class RequestMetrics {
 
-    private static final String METRICS = "org.apache.cassandra.metrics:";
+    private static final String METRICS_DOMAIN = "org.apache.cassandra.metrics:";
 
     private static final List<String> SCOPES = Stream.concat(
                     Stream.of("CASRead", "CASWrite"),
-                    Arrays.stream(CrossingLevel.values())
+                    Arrays.stream(CrossDatacenterLevel.values())
                             .flatMap(level -> Stream.of("Read-" + level, "Write-" + level)))
             .toList();
 
     private RequestMetrics() {}
 
-    static RequestCounts of(JmxNode jmx, NodeViews views) {
-        Map<String, Long> before = byKeyspace(views);
-        before.put(RequestCounts.LOGINS, jmx.ask(RequestMetrics::logins));
-        Map<String, Long> counts = new HashMap<>(jmx.ask(RequestMetrics::byScope));
-        counts.putAll(byKeyspace(views));
-        counts.put(RequestCounts.LOGINS, jmx.ask(RequestMetrics::logins));
-        readPrepares(jmx).forEach((keyspace, count) -> counts.put(RequestCounts.PREPARE + keyspace, count));
-        return new RequestCounts(counts, before, authentication(views));
+    static RequestCounts readCounts(JmxNode jmx, NodeLocalTables views) {
+        Map<String, Long> countsBeforeLevels = countByKeyspace(views);
+        countsBeforeLevels.put(RequestCounts.LOGINS, jmx.call(RequestMetrics::countLogins));
+        Map<String, Long> counts = new HashMap<>(jmx.call(RequestMetrics::countByScope));
+        counts.putAll(countByKeyspace(views));
+        counts.put(RequestCounts.LOGINS, jmx.call(RequestMetrics::countLogins));
+        readPrepares(jmx).forEach((keyspace, count) -> counts.put(RequestCounts.PREPARE_PREFIX + keyspace, count));
+        return new RequestCounts(counts, countsBeforeLevels, readAuthenticationSettings(views));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class RequestMetrics {
      * of their table.
      */
     public static long readConditionalWrites(JmxNode jmx) {
-        return jmx.ask(beans -> count(beans, "type=ClientRequest,scope=CASWrite,name=Latency"));
+        return jmx.call(beans -> readCount(beans, "type=ClientRequest,scope=CASWrite,name=Latency"));
     }
 
     /**
@@ -52,9 +52,9 @@ public final class RequestMetrics {
      * out.
      */
     public static Map<String, Long> readPrepares(JmxNode jmx) {
-        return jmx.ask(beans -> {
+        return jmx.call(beans -> {
             Map<String, Long> prepares = new TreeMap<>();
-            ObjectName pattern = StorageService.bean(METRICS + "type=Keyspace,keyspace=*,name=CasPrepareLatency");
+            ObjectName pattern = StorageService.toObjectName(METRICS_DOMAIN + "type=Keyspace,keyspace=*,name=CasPrepareLatency");
             for (ObjectName metric : beans.queryNames(pattern, null)) {
                 long count = countUnlessDropped(beans, metric);
                 if (count > 0) {
@@ -67,8 +67,8 @@ public final class RequestMetrics {
 
     /** Returns the start time of the node's process in epoch milliseconds, which is when all its counters were zero. */
     public static long readStartMillis(JmxNode jmx) {
-        return jmx.ask(beans ->
-                ((Number) beans.getAttribute(StorageService.bean("java.lang:type=Runtime"), "StartTime")).longValue());
+        return jmx.call(beans ->
+                ((Number) beans.getAttribute(StorageService.toObjectName("java.lang:type=Runtime"), "StartTime")).longValue());
     }
 
     private static long countUnlessDropped(MBeanServerConnection beans, ObjectName metric)
@@ -80,11 +80,11 @@ public final class RequestMetrics {
         }
     }
 
-    private static Map<String, Long> byKeyspace(NodeViews views) {
+    private static Map<String, Long> countByKeyspace(NodeLocalTables views) {
         Map<String, Long> counts = new HashMap<>();
-        Map<String, Long> reads = views.coordinated(NodeViews.RequestKind.READ);
+        Map<String, Long> reads = views.readCoordinatedRequests(NodeLocalTables.RequestKind.READ);
         reads.forEach((table, count) -> counts.merge("Read/" + keyspaceOf(table), count, Long::sum));
-        views.coordinated(NodeViews.RequestKind.WRITE)
+        views.readCoordinatedRequests(NodeLocalTables.RequestKind.WRITE)
                 .forEach((table, count) -> counts.merge("Write/" + keyspaceOf(table), count, Long::sum));
         counts.put(RequestCounts.ROLE_READS, reads.getOrDefault("system_auth.roles", 0L));
         return counts;
@@ -94,32 +94,32 @@ public final class RequestMetrics {
         return table.substring(0, table.indexOf('.'));
     }
 
-    private static RequestCounts.Authentication authentication(NodeViews views) {
-        RequestCounts.Authentication usual = RequestCounts.Authentication.DEFAULT;
-        Map<String, Optional<String>> settings = views.settings();
+    private static RequestCounts.AuthReadSettings readAuthenticationSettings(NodeLocalTables views) {
+        RequestCounts.AuthReadSettings defaults = RequestCounts.AuthReadSettings.DEFAULT;
+        Map<String, Optional<String>> settings = views.readSettings();
         Function<String, Optional<String>> setting = name -> settings.getOrDefault(name, Optional.empty());
         // A cache with active updates keeps reading a role whose last connection has closed.
-        boolean isCached = Stream.of("roles_cache_active_update", "credentials_cache_active_update")
+        boolean hasActiveCacheUpdates = Stream.of("roles_cache_active_update", "credentials_cache_active_update")
                 .anyMatch(name -> setting.apply(name).equals(Optional.of("true")));
-        return new RequestCounts.Authentication(
-                setting.apply("auth_read_consistency_level").orElse(usual.readLevel()),
-                setting.apply("auth_write_consistency_level").orElse(usual.writeLevel()),
-                isCached || views.isConnected("cassandra"));
+        return new RequestCounts.AuthReadSettings(
+                setting.apply("auth_read_consistency_level").orElse(defaults.readLevel()),
+                setting.apply("auth_write_consistency_level").orElse(defaults.writeLevel()),
+                hasActiveCacheUpdates || views.isConnected("cassandra"));
     }
 
-    private static long logins(MBeanServerConnection beans) throws IOException, JMException {
-        return count(beans, "type=Client,name=AuthSuccess") + count(beans, "type=Client,name=AuthFailure");
+    private static long countLogins(MBeanServerConnection beans) throws IOException, JMException {
+        return readCount(beans, "type=Client,name=AuthSuccess") + readCount(beans, "type=Client,name=AuthFailure");
     }
 
-    private static Map<String, Long> byScope(MBeanServerConnection beans) throws IOException, JMException {
+    private static Map<String, Long> countByScope(MBeanServerConnection beans) throws IOException, JMException {
         Map<String, Long> counts = new HashMap<>();
         for (String scope : SCOPES) {
-            counts.put(scope, count(beans, "type=ClientRequest,scope=" + scope + ",name=Latency"));
+            counts.put(scope, readCount(beans, "type=ClientRequest,scope=" + scope + ",name=Latency"));
         }
         return counts;
     }
 
-    private static long count(MBeanServerConnection beans, String metric) throws IOException, JMException {
-        return ((Number) beans.getAttribute(StorageService.bean(METRICS + metric), "Count")).longValue();
+    private static long readCount(MBeanServerConnection beans, String metric) throws IOException, JMException {
+        return ((Number) beans.getAttribute(StorageService.toObjectName(METRICS_DOMAIN + metric), "Count")).longValue();
     }
 }

@@ -19,12 +19,12 @@ import java.util.UUID;
  */
 public record StreamPlan(
         UUID id,
-        boolean follower,
+        boolean isFollower,
         String operation,
         List<String> peers,
         Status status,
-        Instant began,
-        Bytes bytes,
+        Instant startedAt,
+        ByteCounts bytes,
         Optional<String> failureCause) {
 
     /** The state of a stream plan. */
@@ -36,15 +36,15 @@ public record StreamPlan(
     }
 
     /** The bytes transferred so far and the total bytes to transfer, in each direction. */
-    public record Bytes(long received, long toReceive, long sent, long toSend) {
+    public record ByteCounts(long received, long toReceive, long sent, long toSend) {
 
         public long total() {
             return toReceive + toSend;
         }
 
         public double fraction() {
-            long all = total();
-            return all == 0 ? 0 : Math.min(1, (double) (received + sent) / all);
+            long totalBytes = total();
+            return totalBytes == 0 ? 0 : Math.min(1, (double) (received + sent) / totalBytes);
         }
     }
 
@@ -62,7 +62,7 @@ public record StreamPlan(
                         .toList(),
                 Status.valueOf(Objects.requireNonNull(row.getString("status")).toUpperCase(Locale.ROOT)),
                 Objects.requireNonNullElse(row.getInstant("status_init_timestamp"), Instant.EPOCH),
-                new Bytes(
+                new ByteCounts(
                         row.getLong("bytes_received"),
                         row.getLong("bytes_to_receive"),
                         row.getLong("bytes_sent"),
@@ -75,7 +75,7 @@ public record StreamPlan(
     }
 
     public boolean isRebuild() {
-        return !follower && operation.equalsIgnoreCase("Rebuild");
+        return !isFollower && operation.equalsIgnoreCase("Rebuild");
     }
 
     // A peer is formatted as "/127.0.0.1:7000" or "/[::1]:7000".

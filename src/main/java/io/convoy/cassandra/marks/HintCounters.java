@@ -20,28 +20,28 @@ public record HintCounters(Map<String, Long> written, Instant since) {
     /**
      * The time after which a written hint is certainly listed as pending. Cassandra flushes hints within ten seconds.
      */
-    public static final Duration UNTIL_LISTED = Duration.ofSeconds(15);
+    public static final Duration LISTING_DELAY = Duration.ofSeconds(15);
 
     private static final ObjectName TOTAL_HINTS =
-            StorageService.bean("org.apache.cassandra.metrics:type=Storage,name=TotalHints");
+            StorageService.toObjectName("org.apache.cassandra.metrics:type=Storage,name=TotalHints");
 
     public HintCounters {
         written = Map.copyOf(written);
     }
 
-    public static long read(JmxNode node) {
-        return ((Number) node.ask(beans -> beans.getAttribute(TOTAL_HINTS, "Count"))).longValue();
+    public static long readTotalHints(JmxNode node) {
+        return ((Number) node.call(beans -> beans.getAttribute(TOTAL_HINTS, "Count"))).longValue();
     }
 
     /**
      * Returns the counters with the time since which they have been unchanged. They are stored in the run notes, so
      * that a later step need not wait again.
      */
-    public static HintCounters track(StepContext context, String datacenter, Map<String, Long> written) {
+    public static HintCounters trackCounters(StepContext context, String datacenter, Map<String, Long> written) {
         String key = "hint-counters/" + datacenter;
         HintCounters counters = context.notes()
                 .find(key, HintCounters.class)
-                .filter(known -> known.written.equals(written))
+                .filter(stored -> stored.written.equals(written))
                 .orElseGet(() -> new HintCounters(written, context.now()));
         context.notes().put(key, counters);
         return counters;
@@ -49,6 +49,6 @@ public record HintCounters(Map<String, Long> written, Instant since) {
 
     /** Returns whether every written hint has had enough time to be listed as pending. */
     public boolean areAllListed(Instant now) {
-        return written.values().stream().allMatch(count -> count == 0) || !now.isBefore(since.plus(UNTIL_LISTED));
+        return written.values().stream().allMatch(count -> count == 0) || !now.isBefore(since.plus(LISTING_DELAY));
     }
 }

@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
 public final class AddressOrder {
 
     public static final Comparator<String> BY_NUMBER =
-            Comparator.comparing(AddressOrder::padded).thenComparing(text -> text);
-    public static final Comparator<Member> BY_RACK = Comparator.comparing(Member::datacenter)
-            .thenComparing(Member::rack, BY_NUMBER)
-            .thenComparing(Member::address, BY_NUMBER);
+            Comparator.comparing(AddressOrder::padNumbers).thenComparing(text -> text);
+    public static final Comparator<RingMember> BY_RACK = Comparator.comparing(RingMember::datacenter)
+            .thenComparing(RingMember::rack, BY_NUMBER)
+            .thenComparing(RingMember::address, BY_NUMBER);
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     private AddressOrder() {}
 
-    private static String padded(String text) {
+    private static String padNumbers(String text) {
         return NUMBER.matcher(text)
                 .replaceAll(number -> "0".repeat(Math.max(0, 9 - number.group().length())) + number.group());
     }

@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 /** The major and minor version of Cassandra, which determine its features. For example, {@code 5.0-beta1} is 5.0. */
 public record CassandraVersion(int major, int minor) {
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,4})(?:\\.(\\d{1,4}))?.*");
+    private static final Pattern FORMAT = Pattern.compile("(\\d{1,4})(?:\\.(\\d{1,4}))?.*");
 
     /** Parses a version. Unrecognized text gives 0.0, so that no feature is assumed. */
     public static CassandraVersion parse(String text) {
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = FORMAT.matcher(text);
         if (!matcher.matches()) {
             return new CassandraVersion(0, 0);
         }
@@ -20,17 +20,17 @@ public record CassandraVersion(int major, int minor) {
     }
 
     /** Returns the explanation of why a version before 4.1 is not supported. */
-    static String tooOld(String version) {
+    static String describeTooOld(String version) {
         return "Cassandra " + version
                 + " does not report its streams (system_views.streaming came with 4.1), so Convoy could"
                 + " not tell when a node has all its data";
     }
 
     /** Returns a sentence that explains why Convoy cannot migrate this version, or empty if it can. */
-    public static Optional<String> objection(String version) {
+    public static Optional<String> findUnsupportedReason(String version) {
         CassandraVersion parsed = parse(version);
         if (parsed.isBefore(4, 1)) {
-            return Optional.of(tooOld(version) + ".");
+            return Optional.of(describeTooOld(version) + ".");
         }
         return parsed.isBefore(5, 1)
                 ? Optional.empty()

@@ -17,7 +17,7 @@ public record ClientConnection(
         String driver,
         String application,
         long requests,
-        boolean superuser) {
+        boolean isSuperuser) {
 
     public String name() {
         return ClientName.of(username, driver, application);

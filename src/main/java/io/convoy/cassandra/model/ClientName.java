@@ -7,7 +7,7 @@ import java.util.Locale;
 public final class ClientName {
 
     private static final List<String> LANGUAGES = List.of("gocql", "java", "python", "node.js", "rust");
-    private static final int LONGEST_PART = 60;
+    private static final int MAX_PART_LENGTH = 60;
 
     private ClientName() {}
 
@@ -16,10 +16,10 @@ public final class ClientName {
      * used.
      */
     public static String of(String role, String driver, String application) {
-        return printable(role) + "/" + printable(application.isBlank() ? shortName(driver) : application);
+        return sanitizeNamePart(role) + "/" + sanitizeNamePart(application.isBlank() ? shortenDriverName(driver) : application);
     }
 
-    private static String shortName(String driver) {
+    private static String shortenDriverName(String driver) {
         if (ClientDriver.of(driver) == ClientDriver.UNNAMED) {
             return "unnamed";
         }
@@ -34,8 +34,8 @@ public final class ClientName {
      * Replaces unsafe characters and limits the length, because clients choose these texts and operators paste them
      * into commands.
      */
-    private static String printable(String text) {
-        String safe = text.strip().replaceAll("[^\\w.@+-]+", "-");
-        return safe.substring(0, Math.min(safe.length(), LONGEST_PART));
+    private static String sanitizeNamePart(String text) {
+        String sanitized = text.strip().replaceAll("[^\\w.@+-]+", "-");
+        return sanitized.substring(0, Math.min(sanitized.length(), MAX_PART_LENGTH));
     }
 }

@@ -8,17 +8,17 @@ public final class Cql {
 
     private Cql() {}
 
-    public static String name(String identifier) {
+    public static String quoteIdentifier(String identifier) {
         return '"' + identifier.replace("\"", "\"\"") + '"';
     }
 
-    public static String text(String value) {
+    public static String quoteString(String value) {
         return "'" + value.replace("'", "''") + "'";
     }
 
-    public static String map(Replication replication) {
+    public static String formatReplication(Replication replication) {
         return replication.factors().entrySet().stream()
-                .map(factor -> text(factor.getKey()) + ": " + factor.getValue())
-                .collect(Collectors.joining(", ", "{'class': " + text(replication.strategy()) + ", ", "}"));
+                .map(factor -> quoteString(factor.getKey()) + ": " + factor.getValue())
+                .collect(Collectors.joining(", ", "{'class': " + quoteString(replication.strategy()) + ", ", "}"));
     }
 }

@@ -18,15 +18,15 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
      * @param hasCdc whether change data capture is enabled
      * @param isView whether the table is a materialized view
      */
-    public record Table(String name, long gcGraceSeconds, boolean captured, boolean view) {}
+    public record Table(String name, long gcGraceSeconds, boolean hasCdc, boolean isView) {}
 
     public Keyspace {
         tables = List.copyOf(tables);
     }
 
     /** Returns the sorted names of the keyspace's materialized views. */
-    public List<String> views() {
-        return tables.stream().filter(Table::view).map(Table::name).sorted().toList();
+    public List<String> viewNames() {
+        return tables.stream().filter(Table::isView).map(Table::name).sorted().toList();
     }
 
     /**
@@ -34,7 +34,7 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
      * expires after its table's gc_grace_seconds.
      */
     public boolean mayLoseHints() {
-        return !views().isEmpty() || hasShortLivedHints();
+        return !viewNames().isEmpty() || hasShortLivedHints();
     }
 
     /** Returns whether a table's gc_grace_seconds lets its hints expire within a day. */
@@ -56,7 +56,7 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
      * Returns whether k8ssandra-operator manages the keyspace's replication. It replicates the keyspaces of Cassandra,
      * Reaper and Stargate to all its datacenters and reverts other changes.
      */
-    public static boolean isKeptByOperators(String name) {
+    public static boolean isManagedByK8ssandra(String name) {
         return Set.of(SYSTEM_AUTH, "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth")
                 .contains(name);
     }

@@ -11,21 +11,21 @@ import java.util.regex.Pattern;
  * @param namePatterns the user names or application names of the tools; {@code *} matches any text
  * @param keyspaces the keyspaces in which the tools store their own data
  */
-public record KnownTools(List<String> names, List<String> keyspaces) {
+public record KnownTools(List<String> namePatterns, List<String> keyspaces) {
 
     public static final KnownTools NONE = new KnownTools(List.of(), List.of());
 
     public KnownTools {
-        names = List.copyOf(names);
+        namePatterns = List.copyOf(namePatterns);
         keyspaces = List.copyOf(keyspaces);
     }
 
-    public boolean include(String user, String application) {
-        return names.stream().anyMatch(name -> isMeant(name, user) || isMeant(name, application));
+    public boolean isTool(String user, String application) {
+        return namePatterns.stream().anyMatch(pattern -> matchesPattern(pattern, user) || matchesPattern(pattern, application));
     }
 
     /** Returns whether a qualified table name, such as {@code reaper_db.leader}, is in a tool's keyspace. */
-    public boolean own(String table) {
+    public boolean ownsTable(String table) {
         return keyspaces.contains(table.substring(0, Math.max(0, table.indexOf('.'))));
     }
 
@@ -34,8 +34,8 @@ public record KnownTools(List<String> names, List<String> keyspaces) {
         return !Keyspace.isSystem(keyspace) && !keyspaces.contains(keyspace);
     }
 
-    private static boolean isMeant(String name, String text) {
-        String regex = Pattern.quote(name.toLowerCase(Locale.ROOT)).replace("*", "\\E.*\\Q");
+    private static boolean matchesPattern(String pattern, String text) {
+        String regex = Pattern.quote(pattern.toLowerCase(Locale.ROOT)).replace("*", "\\E.*\\Q");
         return text.toLowerCase(Locale.ROOT).matches(regex);
     }
 }

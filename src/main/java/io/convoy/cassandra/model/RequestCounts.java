@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  * @param countersBeforeLevels the counts by keyspace from just before the counts by level were read; {@code counters}
  *     has them from just after
  */
-public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLevels, Authentication authentication) {
+public record RequestCounts(Map<String, Long> counters, Map<String, Long> countersBeforeLevels, AuthReadSettings authentication) {
 
     public static final String ROLE_READS = "Read/system_auth.roles";
     public static final String LOGINS = "Logins";
-    public static final String PREPARE = "Prepare/";
+    public static final String PREPARE_PREFIX = "Prepare/";
 
     /**
      * The maximum number of role reads that one login explains. A login reads the password hash and the role, and a
@@ -32,7 +32,7 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
      * The system keyspaces that are used at ONE. Drivers read the first two, and repairs and view builds write the
      * third.
      */
-    private static final List<String> USED_AT_ONE = List.of("system", "system_schema", "system_distributed");
+    private static final List<String> SYSTEM_KEYSPACES_AT_ONE = List.of("system", "system_schema", "system_distributed");
 
     /**
      * The settings that determine at which consistency levels a node accesses system_auth.
@@ -42,27 +42,27 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
      * @param isDefaultRoleInUse whether the node keeps reading the role {@code cassandra}, which is always read at
      *     QUORUM
      */
-    public record Authentication(String readLevel, String writeLevel, boolean isDefaultRoleInUse) {
+    public record AuthReadSettings(String readLevel, String writeLevel, boolean isDefaultRoleInUse) {
 
-        public static final Authentication DEFAULT = new Authentication("LOCAL_QUORUM", "EACH_QUORUM", false);
+        public static final AuthReadSettings DEFAULT = new AuthReadSettings("LOCAL_QUORUM", "EACH_QUORUM", false);
     }
 
     public RequestCounts {
-        byName = Map.copyOf(byName);
-        beforeLevels = Map.copyOf(beforeLevels);
+        counters = Map.copyOf(counters);
+        countersBeforeLevels = Map.copyOf(countersBeforeLevels);
     }
 
-    public RequestCounts(Map<String, Long> byName) {
-        this(byName, Map.of(), Authentication.DEFAULT);
+    public RequestCounts(Map<String, Long> counters) {
+        this(counters, Map.of(), AuthReadSettings.DEFAULT);
     }
 
     /**
      * Returns a lower bound for the applications' requests at this level. The tools' transactions at SERIAL are not
      * subtracted.
      */
-    long at(CrossingLevel level, KnownTools tools) {
-        long reads = count("Read-" + level) - authReads(level) - byOthers("Read/", level, tools);
-        long writes = count("Write-" + level) - authWrites(level) - byOthers("Write/", level, tools);
+    long countAtLevel(CrossDatacenterLevel level, KnownTools tools) {
+        long reads = counterValue("Read-" + level) - countAuthReads(level) - countNonApplicationRequests("Read/", level, tools);
+        long writes = counterValue("Write-" + level) - countAuthWrites(level) - countNonApplicationRequests("Write/", level, tools);
         return Math.max(0, reads) + Math.max(0, writes);
     }
 
@@ -70,33 +70,33 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
      * Returns the lower bound of {@link #countAtLevel} for the whole time since the node started, assuming that the
      * role {@code cassandra} was in use.
      */
-    long atSinceStart(CrossingLevel level, KnownTools tools) {
-        Authentication cautious = new Authentication(authentication.readLevel(), authentication.writeLevel(), true);
-        return new RequestCounts(byName, beforeLevels, cautious).at(level, tools);
+    long countAtLevelSinceStart(CrossDatacenterLevel level, KnownTools tools) {
+        AuthReadSettings withDefaultRole = new AuthReadSettings(authentication.readLevel(), authentication.writeLevel(), true);
+        return new RequestCounts(counters, countersBeforeLevels, withDefaultRole).countAtLevel(level, tools);
     }
 
-    private long authReads(CrossingLevel level) {
+    private long countAuthReads(CrossDatacenterLevel level) {
         if (authentication.readLevel().equals(level.name())) {
-            return count("Read/" + Keyspace.SYSTEM_AUTH);
+            return counterValue("Read/" + Keyspace.SYSTEM_AUTH);
         }
-        if (level != CrossingLevel.QUORUM) {
+        if (level != CrossDatacenterLevel.QUORUM) {
             return 0;
         }
         return authentication.isDefaultRoleInUse()
-                ? count(ROLE_READS)
-                : Math.min(count(ROLE_READS), ROLE_READS_PER_LOGIN * count(LOGINS));
+                ? counterValue(ROLE_READS)
+                : Math.min(counterValue(ROLE_READS), ROLE_READS_PER_LOGIN * counterValue(LOGINS));
     }
 
-    private long authWrites(CrossingLevel level) {
+    private long countAuthWrites(CrossDatacenterLevel level) {
         boolean isUsed =
-                level == CrossingLevel.QUORUM || authentication.writeLevel().equals(level.name());
-        return isUsed ? count("Write/" + Keyspace.SYSTEM_AUTH) : 0;
+                level == CrossDatacenterLevel.QUORUM || authentication.writeLevel().equals(level.name());
+        return isUsed ? counterValue("Write/" + Keyspace.SYSTEM_AUTH) : 0;
     }
 
-    private long byOthers(String verb, CrossingLevel level, KnownTools tools) {
-        Stream<String> system = level == CrossingLevel.ONE ? USED_AT_ONE.stream() : Stream.empty();
-        return Stream.concat(system, tools.keyspaces().stream())
-                .mapToLong(keyspace -> count(verb + keyspace))
+    private long countNonApplicationRequests(String prefix, CrossDatacenterLevel level, KnownTools tools) {
+        Stream<String> systemKeyspaces = level == CrossDatacenterLevel.ONE ? SYSTEM_KEYSPACES_AT_ONE.stream() : Stream.empty();
+        return Stream.concat(systemKeyspaces, tools.keyspaces().stream())
+                .mapToLong(keyspace -> counterValue(prefix + keyspace))
                 .sum();
     }
 
@@ -104,43 +104,43 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
      * Returns the number of lightweight transactions, and of reads at SERIAL or LOCAL_SERIAL, that this node has
      * coordinated.
      */
-    long transactions() {
-        return count("CASRead") + count("CASWrite");
+    long countTransactions() {
+        return counterValue("CASRead") + counterValue("CASWrite");
     }
 
     /** Returns the Paxos rounds in which this node was a replica, by keyspace. Keyspaces without any are left out. */
     Map<String, Long> preparesByKeyspace() {
         Map<String, Long> prepares = new TreeMap<>();
-        byName.forEach((name, count) -> {
-            if (name.startsWith(PREPARE) && count > 0) {
-                prepares.put(name.substring(PREPARE.length()), count);
+        counters.forEach((name, count) -> {
+            if (name.startsWith(PREPARE_PREFIX) && count > 0) {
+                prepares.put(name.substring(PREPARE_PREFIX.length()), count);
             }
         });
         return prepares;
     }
 
     /** Returns the increase since an earlier reading, or the full counts if the node has restarted in between. */
-    RequestCounts since(RequestCounts earlier) {
+    RequestCounts minus(RequestCounts earlier) {
         // Counts by keyspace cannot indicate a restart, because they also decrease when a table is dropped.
-        if (byName.entrySet().stream()
-                .anyMatch(now -> !now.getKey().contains("/") && now.getValue() < earlier.count(now.getKey()))) {
+        if (counters.entrySet().stream()
+                .anyMatch(counter -> !counter.getKey().contains("/") && counter.getValue() < earlier.counterValue(counter.getKey()))) {
             return this;
         }
-        Map<String, Long> came = new TreeMap<>();
+        Map<String, Long> increases = new TreeMap<>();
         // The counts by keyspace, which are subtracted later, must span a wider interval than the counts by level.
         // Otherwise a request that arrives while a node is being read would be attributed to a client.
-        byName.forEach((name, count) ->
-                came.put(name, Math.max(0, count - earlier.beforeLevels.getOrDefault(name, earlier.count(name)))));
+        counters.forEach((name, count) ->
+                increases.put(name, Math.max(0, count - earlier.countersBeforeLevels.getOrDefault(name, earlier.counterValue(name)))));
         return new RequestCounts(
-                came,
+                increases,
                 Map.of(),
-                new Authentication(
+                new AuthReadSettings(
                         authentication.readLevel(),
                         authentication.writeLevel(),
                         authentication.isDefaultRoleInUse() || earlier.authentication.isDefaultRoleInUse()));
     }
 
-    private long count(String name) {
-        return byName.getOrDefault(name, 0L);
+    private long counterValue(String name) {
+        return counters.getOrDefault(name, 0L);
     }
 }

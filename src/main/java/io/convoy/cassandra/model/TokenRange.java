@@ -16,10 +16,10 @@ public record TokenRange(String left, String right) {
     public static TokenRange decode(ByteBuffer blob) {
         ByteBuffer bytes = blob.duplicate();
         bytes.getInt();
-        return new TokenRange(token(bytes), token(bytes));
+        return new TokenRange(readToken(bytes), readToken(bytes));
     }
 
-    private static String token(ByteBuffer bytes) {
+    private static String readToken(ByteBuffer bytes) {
         byte[] token = new byte[bytes.getInt()];
         bytes.get(token);
         return new BigInteger(token).toString();
@@ -32,7 +32,7 @@ public record TokenRange(String left, String right) {
     }
 
     /** Formats the range as the {@code repairAsync} operation expects it. */
-    public String forRepair() {
+    public String toRepairArgument() {
         return left + ":" + right;
     }
 }

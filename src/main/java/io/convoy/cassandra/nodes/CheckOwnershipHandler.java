@@ -29,12 +29,12 @@ import java.util.stream.Collectors;
 @Singleton
 final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
 
-    private static final Duration CHECK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    CheckOwnershipHandler(CassandraConnections links) {
-        this.links = links;
+    CheckOwnershipHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -44,42 +44,42 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
 
     @Override
     public Outcome advance(CheckOwnership step, StepContext context) {
-        ClusterConnections link = links.to(context.cluster());
-        CqlNode node = link.anyCql();
-        Map<String, String> racks =
-                Ring.of(link, node).in(step.datacenter()).stream().collect(Collectors.toMap(Peer::address, Peer::rack));
-        return judge(step, racks, Ring.readTokens(node), Acceptance.of(context));
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Map<String, String> rackByNode =
+                Ring.of(clusterConnections, node).peersIn(step.datacenter()).stream().collect(Collectors.toMap(Peer::address, Peer::rack));
+        return evaluateOwnership(step, rackByNode, Ring.readTokens(node), OperatorAcceptance.of(context));
     }
 
-    static Outcome judge(
-            CheckOwnership step, Map<String, String> racks, Map<String, List<Long>> tokens, Acceptance acceptance) {
+    static Outcome evaluateOwnership(
+            CheckOwnership step, Map<String, String> rackByNode, Map<String, List<Long>> tokensByNode, OperatorAcceptance acceptance) {
         NavigableMap<Long, String> ring = new TreeMap<>();
-        racks.keySet().forEach(node -> tokens.getOrDefault(node, List.of()).forEach(token -> ring.put(token, node)));
-        if (racks.isEmpty() || !Set.copyOf(ring.values()).equals(racks.keySet())) {
-            return Outcome.waiting("Not every node of " + step.datacenter() + " has tokens in the ring", CHECK_AGAIN);
+        rackByNode.keySet().forEach(node -> tokensByNode.getOrDefault(node, List.of()).forEach(token -> ring.put(token, node)));
+        if (rackByNode.isEmpty() || !Set.copyOf(ring.values()).equals(rackByNode.keySet())) {
+            return Outcome.waiting("Not every node of " + step.datacenter() + " has tokens in the ring", POLL_INTERVAL);
         }
-        Map<String, Double> shares = TokenOwnership.shares(ring, racks, step.replicas());
+        Map<String, Double> shares = TokenOwnership.computeShares(ring, rackByNode, step.replicas());
         Map.Entry<String, Double> fullest = Collections.max(shares.entrySet(), Map.Entry.comparingByValue());
-        double balanced = TokenLayout.of(racks, step.replicas()).largestShare();
-        String measured =
+        double balancedShare = TokenLayout.of(rackByNode, step.replicas()).largestShare();
+        String summary =
                 "With " + Plurals.format(step.replicas(), "replica") + ", the nodes of " + step.datacenter() + " own from "
-                        + percent(Collections.min(shares.values())) + " to " + percent(fullest.getValue()) + " ("
+                        + formatPercent(Collections.min(shares.values())) + " to " + formatPercent(fullest.getValue()) + " ("
                         + fullest.getKey()
-                        + ") of the data; with balanced tokens in these racks, the fullest owns " + percent(balanced);
-        if (fullest.getValue() <= balanced * TokenLayout.TOLERANCE) {
-            return Outcome.done(measured);
+                        + ") of the data; with balanced tokens in these racks, the fullest owns " + formatPercent(balancedShare);
+        if (fullest.getValue() <= balancedShare * TokenLayout.TOLERANCE) {
+            return Outcome.done(summary);
         }
         return acceptance
                 .reason()
-                .map(reason -> Outcome.done(measured, "The imbalance was accepted: " + reason))
+                .map(reason -> Outcome.done(summary, "The imbalance was accepted: " + reason))
                 .orElseGet(() -> new Outcome.Blocked(
-                        measured
+                        summary
                                 + ". Roll back and start the nodes with the initial_token of their orders, or accept the"
                                 + " imbalance: " + acceptance.command(),
-                        CHECK_AGAIN));
+                        POLL_INTERVAL));
     }
 
-    private static String percent(double share) {
+    private static String formatPercent(double share) {
         return String.format(Locale.ROOT, "%.1f %%", 100 * share);
     }
 }

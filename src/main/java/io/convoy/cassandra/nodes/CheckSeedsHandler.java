@@ -2,8 +2,8 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.AddressOrder;
 import io.convoy.cassandra.ring.Peer;
@@ -39,10 +39,10 @@ import java.util.stream.Stream;
 @Singleton
 final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
-    private static final Duration CHECK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final int SEEDS_PER_DATACENTER = 3;
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
     /**
      * The startup settings of one node.
@@ -50,10 +50,10 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
      * @param seeds the addresses in the node's seed list, including its own
      * @param autoBootstrap whether the node was started with {@code auto_bootstrap: true}
      */
-    record Startup(Set<String> seeds, boolean bootstraps) {}
+    record StartupSettings(Set<String> seeds, boolean autoBootstrap) {}
 
-    CheckSeedsHandler(CassandraConnections links) {
-        this.links = links;
+    CheckSeedsHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -63,55 +63,55 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
     @Override
     public Outcome advance(CheckSeeds step, StepContext context) {
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
-        NodeAnswers<Startup> nodes = NodeAnswers.ask(ring.addresses(), node -> read(link, node), links.threads());
-        return judge(ring.peers(), nodes, Acceptance.of(context));
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
+        NodeResponses<StartupSettings> nodes = NodeResponses.queryAll(ring.addresses(), node -> readStartupSettings(clusterConnections, node), connections.executor());
+        return evaluateSeeds(ring.peers(), nodes, OperatorAcceptance.of(context));
     }
 
-    private static Startup read(ClusterConnections link, String node) {
-        EffectiveSettings settings = EffectiveSettings.of(new NodeViews(link.cql(node)).settings());
-        Set<String> seeds = new TreeSet<>(link.jmx(node)
+    private static StartupSettings readStartupSettings(ClusterConnections clusterConnections, String node) {
+        EffectiveSettings settings = EffectiveSettings.of(new NodeLocalTables(clusterConnections.cqlNode(node)).readSettings());
+        Set<String> seeds = new TreeSet<>(clusterConnections.storageService(node)
                 .reloadSeeds()
                 .orElseThrow(() -> new UnreachableException(
                         node + " cannot read the seeds from its cassandra.yaml; see its log")));
         // The reloaded list omits the node itself, so only the list from its startup shows whether it is a seed.
-        String atStart = settings.find("seed_provider.parameters.seeds").orElse("");
-        if (Arrays.stream(atStart.split(",", -1))
+        String configuredSeeds = settings.find("seed_provider.parameters.seeds").orElse("");
+        if (Arrays.stream(configuredSeeds.split(",", -1))
                 .map(String::strip)
                 .anyMatch(seed -> seed.equals(node) || seed.startsWith(node + ":"))) {
             seeds.add(node);
         }
-        return new Startup(seeds, settings.has("auto_bootstrap", "true"));
+        return new StartupSettings(seeds, settings.hasValue("auto_bootstrap", "true"));
     }
 
-    static Outcome judge(List<Peer> ring, NodeAnswers<Startup> nodes, Acceptance acceptance) {
+    static Outcome evaluateSeeds(List<Peer> ring, NodeResponses<StartupSettings> nodes, OperatorAcceptance acceptance) {
         Set<String> members = ring.stream().map(Peer::address).collect(Collectors.toSet());
-        String change =
+        String advice =
                 "set seed_provider's seeds to \"" + String.join(",", suggestSeeds(ring)) + "\" in cassandra.yaml";
-        List<String> stranded = select(nodes, node -> Collections.disjoint(node.seeds(), members));
-        List<String> outdated = select(nodes, node -> !members.containsAll(node.seeds()));
-        List<String> withoutBootstrap = select(nodes, node -> !node.bootstraps());
-        if (!stranded.isEmpty() && acceptance.reason().isEmpty()) {
+        List<String> nodesWithoutValidSeed = selectAddresses(nodes, node -> Collections.disjoint(node.seeds(), members));
+        List<String> nodesWithStaleSeeds = selectAddresses(nodes, node -> !members.containsAll(node.seeds()));
+        List<String> withoutBootstrap = selectAddresses(nodes, node -> !node.autoBootstrap());
+        if (!nodesWithoutValidSeed.isEmpty() && acceptance.reason().isEmpty()) {
             return Outcome.NeedsOperator.of(
-                    "No seed of " + String.join(", ", stranded) + " is still in the ring",
+                    "No seed of " + String.join(", ", nodesWithoutValidSeed) + " is still in the ring",
                     List.of(
-                            "On " + String.join(", ", stranded) + ", " + change
+                            "On " + String.join(", ", nodesWithoutValidSeed) + ", " + advice
                                     + ". Convoy has the nodes reload the list;"
                                     + " only a node that is to be its own single seed needs a restart.",
                             "To finish the run without this change: " + acceptance.command()),
-                    CHECK_AGAIN);
+                    POLL_INTERVAL);
         }
         List<String> evidence = new ArrayList<>();
         evidence.add(
-                stranded.isEmpty()
-                        ? "Of " + Plurals.format(nodes.given().size(), "node")
+                nodesWithoutValidSeed.isEmpty()
+                        ? "Of " + Plurals.format(nodes.results().size(), "node")
                                 + " that answered, each has a seed that is in the ring"
-                        : "Accepted that no seed of " + String.join(", ", stranded) + " is in the ring: "
+                        : "Accepted that no seed of " + String.join(", ", nodesWithoutValidSeed) + " is in the ring: "
                                 + acceptance.reason().orElse(""));
-        if (!outdated.isEmpty()) {
+        if (!nodesWithStaleSeeds.isEmpty()) {
             evidence.add(
-                    "Follow-up: the seeds of " + String.join(", ", outdated) + " name nodes that have left; " + change);
+                    "Follow-up: the seeds of " + String.join(", ", nodesWithStaleSeeds) + " name nodes that have left; " + advice);
         }
         if (!withoutBootstrap.isEmpty()) {
             evidence.add("Follow-up: " + String.join(", ", withoutBootstrap)
@@ -119,17 +119,17 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                     + " to a node that has joined. Remove auto_bootstrap and initial_token from cassandra.yaml and from its"
                     + " template, or a node that is added later joins empty");
         }
-        nodes.silent().forEach((node, why) -> evidence.add("Not checked on " + node + ": " + why));
-        return nodes.given().isEmpty() && acceptance.reason().isEmpty()
+        nodes.failures().forEach((node, reason) -> evidence.add("Not checked on " + node + ": " + reason));
+        return nodes.results().isEmpty() && acceptance.reason().isEmpty()
                 ? new Outcome.Blocked(
                         "No node's seeds could be read: "
-                                + String.join("; ", nodes.silent().values()),
-                        CHECK_AGAIN)
+                                + String.join("; ", nodes.failures().values()),
+                        POLL_INTERVAL)
                 : new Outcome.Done(evidence);
     }
 
-    private static List<String> select(NodeAnswers<Startup> nodes, Predicate<Startup> condition) {
-        return nodes.given().entrySet().stream()
+    private static List<String> selectAddresses(NodeResponses<StartupSettings> nodes, Predicate<StartupSettings> condition) {
+        return nodes.results().entrySet().stream()
                 .filter(node -> condition.test(node.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted(AddressOrder.BY_NUMBER)

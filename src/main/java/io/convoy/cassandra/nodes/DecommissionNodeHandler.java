@@ -3,11 +3,11 @@ package io.convoy.cassandra.nodes;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
@@ -19,15 +19,15 @@ import java.util.Optional;
 
 /** Removes one node from the ring. */
 @Singleton
-final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Leaving> {
+final class DecommissionNodeHandler implements StepHandler<DecommissionNode, DepartureAttempt> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final NodeDeparture departure;
 
-    DecommissionNodeHandler(CassandraConnections links) {
-        this.links = links;
+    DecommissionNodeHandler(CassandraConnections connections) {
+        this.connections = connections;
         this.departure = new NodeDeparture();
     }
 
@@ -37,30 +37,30 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
     }
 
     @Override
-    public Class<Leaving> memoryType() {
-        return Leaving.class;
+    public Class<DepartureAttempt> memoryType() {
+        return DepartureAttempt.class;
     }
 
     @Override
-    public Outcome advance(DecommissionNode step, StepContext context, StepMemory<Leaving> memory) {
-        ClusterConnections link = links.to(context.cluster());
-        CqlNode node = link.anyCql();
-        Ring ring = Ring.of(link, node);
-        Optional<Peer> stranger =
-                ring.find(step.address()).filter(peer -> !peer.datacenter().equals(step.datacenter()));
-        if (stranger.isPresent()) {
+    public Outcome advance(DecommissionNode step, StepContext context, StepMemory<DepartureAttempt> memory) {
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Ring ring = Ring.of(clusterConnections, node);
+        Optional<Peer> peerInOtherDatacenter =
+                ring.findPeer(step.address()).filter(peer -> !peer.datacenter().equals(step.datacenter()));
+        if (peerInOtherDatacenter.isPresent()) {
             return Outcome.giveUp("The node " + step.address() + " is in datacenter "
-                    + stranger.get().datacenter() + ", not in " + step.datacenter() + ": nothing was done");
+                    + peerInOtherDatacenter.get().datacenter() + ", not in " + step.datacenter() + ": nothing was done");
         }
-        boolean isNeeded = !DatacenterUse.describeNeed(context.cluster(), context.notes(), step.datacenter(), node)
+        boolean isDatacenterNeeded = !DatacenterDependencies.describeDependentKeyspaces(context.cluster(), context.notes(), step.datacenter(), node)
                 .isEmpty();
-        String leaving = isNeeded ? step.address() : firstToLeave(step, link, ring);
-        boolean isForced = step.force() || (!isNeeded && wouldBeRefused(step.datacenter(), ring, node));
-        NodeDeparture.State state = departure.advance(link, leaving, isForced, memory);
-        if (state.gone() && leaving.equals(step.address())) {
-            return Outcome.done(state.words());
+        String leavingAddress = isDatacenterNeeded ? step.address() : selectNextToLeave(step, clusterConnections, ring);
+        boolean isForced = step.force() || (!isDatacenterNeeded && wouldBeRefused(step.datacenter(), ring, node));
+        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, leavingAddress, isForced, memory);
+        if (state.hasLeft() && leavingAddress.equals(step.address())) {
+            return Outcome.done(state.description());
         }
-        return state.failed() ? Outcome.retry(state.words()) : Outcome.waiting(state.words(), LOOK_AGAIN);
+        return state.hasFailed() ? Outcome.retry(state.description()) : Outcome.waiting(state.description(), POLL_INTERVAL);
     }
 
     /**
@@ -68,11 +68,11 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
      * part of system_auth to its peers, which fails while one of them is down. If nothing else is replicated to the
      * datacenter, the down peer is due to leave anyway and is removed first.
      */
-    private static String firstToLeave(DecommissionNode step, ClusterConnections link, Ring ring) {
-        GossipView gossip = GossipView.ofAny(ring.addresses(), link);
-        return ring.in(step.datacenter()).stream()
+    private static String selectNextToLeave(DecommissionNode step, ClusterConnections clusterConnections, Ring ring) {
+        GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
+        return ring.peersIn(step.datacenter()).stream()
                 .map(Peer::address)
-                .filter(address -> !gossip.live().isEmpty() && !gossip.live().contains(address))
+                .filter(address -> !gossip.liveNodes().isEmpty() && !gossip.liveNodes().contains(address))
                 .findFirst()
                 .orElse(step.address());
     }
@@ -83,8 +83,8 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
      * whose loss an operator has accepted count too.
      */
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
-        return Schema.replications(node).values().stream()
+        return SchemaReader.readReplications(node).values().stream()
                 .anyMatch(replication ->
-                        replication.replicasIn(datacenter) >= ring.in(datacenter).size());
+                        replication.replicasIn(datacenter) >= ring.peersIn(datacenter).size());
     }
 }

@@ -3,8 +3,8 @@ package io.convoy.cassandra.nodes;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.marks.HintCounters;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
@@ -31,16 +31,16 @@ import java.util.TreeSet;
  * must therefore be up, and no hint may appear for a quiet period.
  */
 @Singleton
-final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHintsHandler.Quiet> {
+final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHintsHandler.QuietPeriod> {
 
-    static final Duration LONG_ENOUGH = HintCounters.UNTIL_LISTED;
+    static final Duration REQUIRED_QUIET_PERIOD = HintCounters.LISTING_DELAY;
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
     /** The gap between two polls after which the quiet period restarts, because a node may have been down unnoticed. */
-    private static final Duration NOT_LOOKED = Duration.ofMinutes(1);
+    private static final Duration MAX_POLL_GAP = Duration.ofMinutes(1);
 
     /**
      * The period in which no hint has been seen.
@@ -48,10 +48,10 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
      * @param since the start of the period
      * @param seen the time of the last poll
      */
-    record Quiet(Instant since, Instant seen) {}
+    record QuietPeriod(Instant since, Instant seen) {}
 
-    DeliverHintsHandler(CassandraConnections links) {
-        this.links = links;
+    DeliverHintsHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -60,48 +60,48 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
     }
 
     @Override
-    public Class<Quiet> memoryType() {
-        return Quiet.class;
+    public Class<QuietPeriod> memoryType() {
+        return QuietPeriod.class;
     }
 
     @Override
-    public Outcome advance(DeliverHints step, StepContext context, StepMemory<Quiet> memory) {
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
+    public Outcome advance(DeliverHints step, StepContext context, StepMemory<QuietPeriod> memory) {
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
         List<String> coordinators =
-                ring.in(step.datacenter()).stream().map(Peer::address).toList();
-        NodeAnswers<Set<String>> hints = NodeAnswers.ask(
-                coordinators, node -> new NodeViews(link.cql(node)).hintsOutside(step.datacenter()), links.threads());
+                ring.peersIn(step.datacenter()).stream().map(Peer::address).toList();
+        NodeResponses<Set<String>> hints = NodeResponses.queryAll(
+                coordinators, node -> new NodeLocalTables(clusterConnections.cqlNode(node)).readHintTargetsOutside(step.datacenter()), connections.executor());
         // The counters are recorded so that the guard of the next deletion knows how long no hint has been written.
-        HintCounters.track(
+        HintCounters.trackCounters(
                 context,
                 step.datacenter(),
-                NodeAnswers.ask(hints.given().keySet(), node -> HintCounters.read(link.jmxNode(node)), links.threads())
-                        .given());
-        Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
-        List<String> down =
-                ring.addresses().stream().filter(node -> !live.contains(node)).toList();
+                NodeResponses.queryAll(hints.results().keySet(), node -> HintCounters.readTotalHints(clusterConnections.jmxNode(node)), connections.executor())
+                        .results());
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
+        List<String> downNodes =
+                ring.addresses().stream().filter(node -> !liveNodes.contains(node)).toList();
         return context.direction() == Direction.BACK
-                ? goBack(hints, down, memory, context.now())
-                : judge(obstacles(hints, down), memory, context.now());
+                ? evaluateRollback(hints, downNodes, memory, context.now())
+                : evaluateQuietPeriod(listObstacles(hints, downNodes), memory, context.now());
     }
 
     /**
      * Evaluates the hints during a rollback, ignoring nodes that are down. Such a node may be the reason for the
      * rollback.
      */
-    static Outcome goBack(NodeAnswers<Set<String>> hints, List<String> down, StepMemory<Quiet> memory, Instant now) {
-        Map<String, Set<String>> deliverable = new TreeMap<>();
-        hints.given().forEach((node, missed) -> {
-            Set<String> reachable = new TreeSet<>(missed);
-            down.forEach(reachable::remove);
-            deliverable.put(node, reachable);
+    static Outcome evaluateRollback(NodeResponses<Set<String>> hints, List<String> downNodes, StepMemory<QuietPeriod> memory, Instant now) {
+        Map<String, Set<String>> deliverableHints = new TreeMap<>();
+        hints.results().forEach((node, hintTargets) -> {
+            Set<String> reachableTargets = new TreeSet<>(hintTargets);
+            downNodes.forEach(reachableTargets::remove);
+            deliverableHints.put(node, reachableTargets);
         });
-        Map<String, String> silent = new TreeMap<>(hints.silent());
-        down.forEach(silent::remove);
-        Outcome outcome = judge(obstacles(new NodeAnswers<>(deliverable, silent), List.of()), memory, now);
-        return outcome instanceof Outcome.Done && !down.isEmpty()
-                ? Outcome.done("No hint for another node was left, but nobody waited for " + String.join(", ", down)
+        Map<String, String> failures = new TreeMap<>(hints.failures());
+        downNodes.forEach(failures::remove);
+        Outcome outcome = evaluateQuietPeriod(listObstacles(new NodeResponses<>(deliverableHints, failures), List.of()), memory, now);
+        return outcome instanceof Outcome.Done && !downNodes.isEmpty()
+                ? Outcome.done("No hint for another node was left, but nobody waited for " + String.join(", ", downNodes)
                         + " (down). If clients have written through the nodes that now go, repair the others")
                 : outcome;
     }
@@ -111,33 +111,33 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
      *
      * @param hints the addresses for which each node holds hints
      */
-    static List<String> obstacles(NodeAnswers<Set<String>> hints, List<String> down) {
+    static List<String> listObstacles(NodeResponses<Set<String>> hints, List<String> downNodes) {
         List<String> obstacles = new ArrayList<>();
-        hints.given().forEach((node, missed) -> {
-            if (!missed.isEmpty()) {
-                obstacles.add(node + " still holds hints for " + String.join(", ", missed));
+        hints.results().forEach((node, hintTargets) -> {
+            if (!hintTargets.isEmpty()) {
+                obstacles.add(node + " still holds hints for " + String.join(", ", hintTargets));
             }
         });
-        hints.silent().forEach((node, why) -> obstacles.add(node + " does not say whether it holds any (" + why + ")"));
-        down.forEach(node -> obstacles.add(node + " is down"));
+        hints.failures().forEach((node, reason) -> obstacles.add(node + " does not say whether it holds any (" + reason + ")"));
+        downNodes.forEach(node -> obstacles.add(node + " is down"));
         return obstacles;
     }
 
-    static Outcome judge(List<String> obstacles, StepMemory<Quiet> memory, Instant now) {
+    static Outcome evaluateQuietPeriod(List<String> obstacles, StepMemory<QuietPeriod> memory, Instant now) {
         if (!obstacles.isEmpty()) {
             memory.clear();
-            return Outcome.waiting("Some hints may not be delivered yet: " + String.join("; ", obstacles), LOOK_AGAIN);
+            return Outcome.waiting("Some hints may not be delivered yet: " + String.join("; ", obstacles), POLL_INTERVAL);
         }
-        Instant since = memory.get()
-                .filter(quiet -> Duration.between(quiet.seen(), now).compareTo(NOT_LOOKED) <= 0)
-                .map(Quiet::since)
+        Instant quietSince = memory.get()
+                .filter(period -> Duration.between(period.seen(), now).compareTo(MAX_POLL_GAP) <= 0)
+                .map(QuietPeriod::since)
                 .orElse(now);
-        memory.set(new Quiet(since, now));
-        return Duration.between(since, now).compareTo(LONG_ENOUGH) < 0
+        memory.set(new QuietPeriod(quietSince, now));
+        return Duration.between(quietSince, now).compareTo(REQUIRED_QUIET_PERIOD) < 0
                 ? Outcome.waiting(
-                        "No hints left since " + DurationText.formatInstant(since) + "; this must stay so for a while",
-                        LOOK_AGAIN)
-                : Outcome.done("All nodes were up from " + DurationText.formatInstant(since) + " to "
+                        "No hints left since " + DurationText.formatInstant(quietSince) + "; this must stay so for a while",
+                        POLL_INTERVAL)
+                : Outcome.done("All nodes were up from " + DurationText.formatInstant(quietSince) + " to "
                         + DurationText.formatInstant(now) + ", and no hint for another node was left");
     }
 }

@@ -17,10 +17,10 @@ import java.util.Optional;
 @Singleton
 final class DropSuperuserHandler implements StatelessHandler<DropSuperuser> {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    DropSuperuserHandler(CassandraConnections links) {
-        this.links = links;
+    DropSuperuserHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -30,26 +30,26 @@ final class DropSuperuserHandler implements StatelessHandler<DropSuperuser> {
 
     @Override
     public Outcome advance(DropSuperuser step, StepContext context) {
-        ClusterConnections link = links.to(context.cluster());
-        CqlNode node = link.anyCql();
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        CqlNode node = clusterConnections.connectToAnyNode();
         if (Roles.read(node).find(step.role()).isEmpty()) {
             return Outcome.done("There is no role " + step.role());
         }
-        Optional<Login> customers = links.logins().ofInventory(context.cluster());
-        if (customers.isEmpty()) {
+        Optional<Login> customerLogin = connections.logins().findCustomerLogin(context.cluster());
+        if (customerLogin.isEmpty()) {
             return Outcome.giveUp("Only the role " + step.role() + " itself is known to Convoy for logins, and a role"
                     + " cannot drop itself. Set access.credentials in the inventory");
         }
-        CqlNode asCustomer = node.as(customers.get());
+        CqlNode customerSession = node.openSessionAs(customerLogin.get());
         try {
-            asCustomer.change("DROP ROLE IF EXISTS " + Cql.name(step.role()));
-            boolean gone = Roles.read(asCustomer).find(step.role()).isEmpty();
-            link.logInAgain();
-            return gone
+            customerSession.executeSchemaChange("DROP ROLE IF EXISTS " + Cql.quoteIdentifier(step.role()));
+            boolean isDropped = Roles.read(customerSession).find(step.role()).isEmpty();
+            clusterConnections.resetSessions();
+            return isDropped
                     ? Outcome.done("The role " + step.role() + " was dropped")
                     : Outcome.retry("The role " + step.role() + " is still listed after it was dropped");
         } finally {
-            asCustomer.close();
+            customerSession.close();
         }
     }
 }

@@ -19,17 +19,17 @@ import java.util.Optional;
 
 /** Creates Convoy's own superuser and verifies that it can log in. */
 @Singleton
-final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, EnsureSuperuserHandler.Made> {
+final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, EnsureSuperuserHandler.PasswordSet> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The step memory that records when the role's password was set. */
-    record Made(Instant at) {}
+    record PasswordSet(Instant at) {}
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    EnsureSuperuserHandler(CassandraConnections links) {
-        this.links = links;
+    EnsureSuperuserHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -38,43 +38,43 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
     }
 
     @Override
-    public Class<Made> memoryType() {
-        return Made.class;
+    public Class<PasswordSet> memoryType() {
+        return PasswordSet.class;
     }
 
     @Override
-    public Outcome advance(EnsureSuperuser step, StepContext context, StepMemory<Made> memory) {
-        Optional<String> password = links.logins().credentials().find(step.password());
+    public Outcome advance(EnsureSuperuser step, StepContext context, StepMemory<PasswordSet> memory) {
+        Optional<String> password = connections.logins().credentials().findSecret(step.password());
         if (password.isEmpty()) {
             return Outcome.giveUp("The password of the role " + step.role() + " is missing: set " + step.password());
         }
         Login login = new Login(step.role(), password.get());
-        ClusterConnections link = links.to(context.cluster());
-        CqlNode node = link.anyCql();
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        CqlNode node = clusterConnections.connectToAnyNode();
         Optional<Roles.Role> role = Roles.read(node).find(step.role());
-        boolean ready = role.filter(found -> found.superuser() && found.login()).isPresent();
-        if (ready && canLogIn(login, node)) {
-            link.logInAgain();
+        boolean isSuperuserWithLogin = role.filter(existingRole -> existingRole.superuser() && existingRole.canLogin()).isPresent();
+        if (isSuperuserWithLogin && canLogIn(login, node)) {
+            clusterConnections.resetSessions();
             return Outcome.done("The role " + step.role() + " is a superuser and has logged in to " + node.endpoint());
         }
         // The ALTER is not repeated at once: a role may not change its own SUPERUSER flag, and 5.0 allows only one
         // password change every five seconds.
-        if (ready && memory.get().isPresent()) {
+        if (isSuperuserWithLogin && memory.get().isPresent()) {
             memory.clear();
             return Outcome.retry("The role " + step.role() + " is there, but " + node.endpoint()
                     + " refuses its login. Convoy will set its" + " password again");
         }
         String verb = role.isPresent() ? "ALTER" : "CREATE";
-        node.change(verb + " ROLE " + Cql.name(login.user()) + " WITH PASSWORD = " + Cql.text(login.password())
+        node.executeSchemaChange(verb + " ROLE " + Cql.quoteIdentifier(login.user()) + " WITH PASSWORD = " + Cql.quoteString(login.password())
                 + " AND SUPERUSER = true AND LOGIN = true");
-        memory.set(new Made(context.now()));
+        memory.set(new PasswordSet(context.now()));
         return Outcome.waiting(
-                "The role " + step.role() + " was created. Next, Convoy checks that it can log in", LOOK_AGAIN);
+                "The role " + step.role() + " was created. Next, Convoy checks that it can log in", POLL_INTERVAL);
     }
 
     private static boolean canLogIn(Login login, CqlNode node) {
         try {
-            node.as(login).close();
+            node.openSessionAs(login).close();
             return true;
         } catch (UnreachableException e) {
             return false;

@@ -11,10 +11,10 @@ import jakarta.inject.Singleton;
 @Singleton
 final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    ExtendRolesHandler(CassandraConnections links) {
-        this.links = links;
+    ExtendRolesHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -24,6 +24,6 @@ final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {
 
     @Override
     public Outcome advance(ExtendRoles step, StepContext context) {
-        return RoleAccess.apply(links.to(context.cluster()), step.source(), step.datacenter(), true);
+        return RoleAccess.updateAccess(connections.forCluster(context.cluster()), step.source(), step.datacenter(), true);
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -27,15 +27,15 @@ import java.util.stream.Collectors;
 @Singleton
 final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-    private static final Duration LOOK_LATER = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final SchemaAgreement agreement;
 
-    JoinDatacenterHandler(CassandraConnections links) {
-        this.links = links;
-        this.agreement = new SchemaAgreement(links);
+    JoinDatacenterHandler(CassandraConnections connections) {
+        this.connections = connections;
+        this.agreement = new SchemaAgreement(connections);
     }
 
     @Override
@@ -45,55 +45,55 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
 
     @Override
     public Outcome advance(JoinDatacenter step, StepContext context) {
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
-        Map<String, Integer> racks = ring.in(step.datacenter()).stream()
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
+        Map<String, Integer> nodesPerRack = ring.peersIn(step.datacenter()).stream()
                 .collect(Collectors.groupingBy(Peer::rack, TreeMap::new, Collectors.summingInt(peer -> 1)));
-        Optional<String> wrong = wrongDatacenter(step, context.cluster(), ring).or(() -> wrongRack(step, racks));
-        if (wrong.isPresent()) {
-            return new Outcome.Blocked(wrong.get(), LOOK_LATER);
+        Optional<String> misplacement = findWrongDatacenter(step, context.cluster(), ring).or(() -> findWrongRack(step, nodesPerRack));
+        if (misplacement.isPresent()) {
+            return new Outcome.Blocked(misplacement.get(), BLOCKED_POLL_INTERVAL);
         }
-        NodeAnswers<String> modes =
-                NodeAnswers.ask(ring.addresses(), address -> mode(link, address, ring), links.threads());
-        List<Progress.Part> parts = ring.in(step.datacenter()).stream()
-                .map(peer -> part(peer, modes))
+        NodeResponses<String> modes =
+                NodeResponses.queryAll(ring.addresses(), address -> describeNodeState(clusterConnections, address, ring), connections.executor());
+        List<Progress.Part> parts = ring.peersIn(step.datacenter()).stream()
+                .map(peer -> toProgressPart(peer, modes))
                 .toList();
-        int wanted = step.nodesPerRack().values().stream()
+        int expectedNodes = step.nodesPerRack().values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
         List<String> obstacles = new ArrayList<>();
-        if (!racks.equals(step.nodesPerRack())) {
-            obstacles.add(parts.size() + " of " + wanted + " nodes are in the ring");
+        if (!nodesPerRack.equals(step.nodesPerRack())) {
+            obstacles.add(parts.size() + " of " + expectedNodes + " nodes are in the ring");
         }
-        modes.given().forEach((address, mode) -> {
+        modes.results().forEach((address, mode) -> {
             if (!mode.equals("NORMAL")) {
                 obstacles.add(address + " " + mode);
             }
         });
-        modes.silent().values().forEach(obstacles::add);
+        modes.failures().values().forEach(obstacles::add);
         if (obstacles.isEmpty()) {
-            agreement.disagreement(link, ring).ifPresent(obstacles::add);
+            agreement.findDisagreement(clusterConnections, ring).ifPresent(obstacles::add);
         }
         if (obstacles.isEmpty()) {
-            return Outcome.done("All " + wanted + " nodes of " + step.datacenter() + " are up and normal in racks "
-                    + racks + ", every node of the cluster sees all others up, and all have the same schema version");
+            return Outcome.done("All " + expectedNodes + " nodes of " + step.datacenter() + " are up and normal in racks "
+                    + nodesPerRack + ", every node of the cluster sees all others up, and all have the same schema version");
         }
         String detail = "Datacenter " + step.datacenter() + " has not joined yet: " + String.join("; ", obstacles);
         double fraction =
-                parts.stream().mapToDouble(part -> part.fraction().orElse(0)).sum() / Math.max(1, wanted);
-        return new Outcome.Waiting(Progress.of(detail, fraction, parts), LOOK_AGAIN);
+                parts.stream().mapToDouble(part -> part.fraction().orElse(0)).sum() / Math.max(1, expectedNodes);
+        return new Outcome.Waiting(Progress.of(detail, fraction, parts), POLL_INTERVAL);
     }
 
     /**
      * Returns a message if a planned node has joined another datacenter. That happens with a wrong snitch or rackdc
      * file, and the step would wait for the node forever.
      */
-    static Optional<String> wrongDatacenter(JoinDatacenter step, Cluster cluster, Ring ring) {
+    static Optional<String> findWrongDatacenter(JoinDatacenter step, Cluster cluster, Ring ring) {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
                 .filter(planned -> planned.datacenter().name().equals(step.datacenter()))
                 .flatMap(planned -> planned.datacenter().nodes(cluster.name()).stream())
-                .flatMap(node -> node.address().flatMap(ring::find).stream())
+                .flatMap(node -> node.address().flatMap(ring::findPeer).stream())
                 // Gossip lists a node's datacenter as "unknown" until it has received the real one.
                 .filter(peer -> !peer.datacenter().equals(step.datacenter())
                         && !peer.datacenter().equals("unknown"))
@@ -105,8 +105,8 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
                         + " delete its data and let it join again as ordered");
     }
 
-    private static Optional<String> wrongRack(JoinDatacenter step, Map<String, Integer> racks) {
-        return racks.entrySet().stream()
+    private static Optional<String> findWrongRack(JoinDatacenter step, Map<String, Integer> nodesPerRack) {
+        return nodesPerRack.entrySet().stream()
                 .filter(rack -> rack.getValue() > step.nodesPerRack().getOrDefault(rack.getKey(), 0))
                 .findFirst()
                 .map(rack -> "Datacenter " + step.datacenter() + " has " + rack.getValue() + " nodes in rack "
@@ -119,20 +119,20 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
      * Returns NORMAL if the node is in that mode and sees all others up, and otherwise a phrase that describes the
      * problem.
      */
-    private static String mode(ClusterConnections link, String address, Ring ring) {
-        StorageService jmx = link.jmx(address);
-        String mode = jmx.operationMode();
+    private static String describeNodeState(ClusterConnections clusterConnections, String address, Ring ring) {
+        StorageService storageService = clusterConnections.storageService(address);
+        String mode = storageService.operationMode();
         if (!mode.equals("NORMAL")) {
             return "is " + mode;
         }
-        List<String> live = jmx.liveNodes();
-        List<String> unseen =
-                ring.addresses().stream().filter(other -> !live.contains(other)).toList();
-        return unseen.isEmpty() ? mode : "does not see " + String.join(", ", unseen) + " up";
+        List<String> liveNodes = storageService.liveNodes();
+        List<String> nodesSeenDown =
+                ring.addresses().stream().filter(other -> !liveNodes.contains(other)).toList();
+        return nodesSeenDown.isEmpty() ? mode : "does not see " + String.join(", ", nodesSeenDown) + " up";
     }
 
-    private static Progress.Part part(Peer peer, NodeAnswers<String> modes) {
-        String mode = modes.given().getOrDefault(peer.address(), "does not answer");
+    private static Progress.Part toProgressPart(Peer peer, NodeResponses<String> modes) {
+        String mode = modes.results().getOrDefault(peer.address(), "does not answer");
         return new Progress.Part(peer.address(), mode, OptionalDouble.of(mode.equals("NORMAL") ? 1 : 0));
     }
 }

@@ -3,9 +3,9 @@ package io.convoy.cassandra.nodes;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
-import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -25,16 +25,16 @@ import java.util.Set;
 
 /** Removes all nodes of a datacenter from the ring, one at a time, once no keyspace needs them. */
 @Singleton
-final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Leaving> {
+final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, DepartureAttempt> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-    private static final Duration LOOK_LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REBUILD_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final NodeDeparture departure;
 
-    LeaveDatacenterHandler(CassandraConnections links) {
-        this.links = links;
+    LeaveDatacenterHandler(CassandraConnections connections) {
+        this.connections = connections;
         this.departure = new NodeDeparture();
     }
 
@@ -44,64 +44,64 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Leavi
     }
 
     @Override
-    public Class<Leaving> memoryType() {
-        return Leaving.class;
+    public Class<DepartureAttempt> memoryType() {
+        return DepartureAttempt.class;
     }
 
     @Override
-    public Outcome advance(LeaveDatacenter step, StepContext context, StepMemory<Leaving> memory) {
-        ClusterConnections link = links.to(context.cluster());
-        CqlNode node = link.anyCql();
-        Ring ring = Ring.of(link, node);
-        List<Peer> members = downFirst(ring.in(step.datacenter()), link, ring);
+    public Outcome advance(LeaveDatacenter step, StepContext context, StepMemory<DepartureAttempt> memory) {
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Ring ring = Ring.of(clusterConnections, node);
+        List<Peer> members = sortDownNodesFirst(ring.peersIn(step.datacenter()), clusterConnections, ring);
         if (members.isEmpty()) {
             return Outcome.done("No node of " + step.datacenter() + " is a member of the ring");
         }
         if (members.size() == ring.peers().size()) {
             return Outcome.giveUp(step.datacenter() + " is the only datacenter of the ring: nothing was done");
         }
-        String needed = DatacenterUse.describeNeed(context.cluster(), context.notes(), step.datacenter(), node);
-        if (!needed.isEmpty()) {
+        String dependentKeyspaces = DatacenterDependencies.describeDependentKeyspaces(context.cluster(), context.notes(), step.datacenter(), node);
+        if (!dependentKeyspaces.isEmpty()) {
             return Outcome.giveUp(
-                    "Datacenter " + step.datacenter() + " cannot leave, keyspaces are replicated to it: " + needed);
+                    "Datacenter " + step.datacenter() + " cannot leave, keyspaces are replicated to it: " + dependentKeyspaces);
         }
-        Optional<String> rebuilding = rebuilding(link, members);
-        if (rebuilding.isPresent()) {
-            return Outcome.waiting(rebuilding.get(), LOOK_LATER);
+        Optional<String> runningRebuild = findRunningRebuild(clusterConnections, members);
+        if (runningRebuild.isPresent()) {
+            return Outcome.waiting(runningRebuild.get(), REBUILD_POLL_INTERVAL);
         }
-        return leave(step, link, members, memory);
+        return removeFirstMember(step, clusterConnections, members, memory);
     }
 
-    private Outcome leave(
-            LeaveDatacenter step, ClusterConnections link, List<Peer> members, StepMemory<Leaving> memory) {
+    private Outcome removeFirstMember(
+            LeaveDatacenter step, ClusterConnections clusterConnections, List<Peer> members, StepMemory<DepartureAttempt> memory) {
         String address = members.get(0).address();
-        NodeDeparture.State state = departure.advance(link, address, true, memory);
-        if (state.failed()) {
-            return Outcome.retry(state.words());
+        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, address, true, memory);
+        if (state.hasFailed()) {
+            return Outcome.retry(state.description());
         }
         String detail = Plurals.format(members.size(), "node") + " of " + step.datacenter()
-                + (members.size() == 1 ? " is still a member; " : " are still members; ") + state.words();
-        return Outcome.waiting(detail, LOOK_AGAIN);
+                + (members.size() == 1 ? " is still a member; " : " are still members; ") + state.description();
+        return Outcome.waiting(detail, POLL_INTERVAL);
     }
 
     /**
      * Sorts the nodes that are down to the front. A leaving node streams to its peers, which fails while one of them is
      * down.
      */
-    private static List<Peer> downFirst(List<Peer> members, ClusterConnections link, Ring ring) {
-        Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
+    private static List<Peer> sortDownNodesFirst(List<Peer> members, ClusterConnections clusterConnections, Ring ring) {
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
         return members.stream()
-                .sorted(Comparator.comparing(peer -> live.contains(peer.address())))
+                .sorted(Comparator.comparing(peer -> liveNodes.contains(peer.address())))
                 .toList();
     }
 
-    private Optional<String> rebuilding(ClusterConnections link, List<Peer> members) {
-        NodeAnswers<Boolean> rebuilding = NodeAnswers.ask(
+    private Optional<String> findRunningRebuild(ClusterConnections clusterConnections, List<Peer> members) {
+        NodeResponses<Boolean> responses = NodeResponses.queryAll(
                 members.stream().map(Peer::address).toList(),
-                address -> new NodeViews(link.cql(address))
-                        .streams().stream().anyMatch(stream -> stream.isRebuild() && stream.isRunning()),
-                links.threads());
-        return rebuilding.given().entrySet().stream()
+                address -> new NodeLocalTables(clusterConnections.cqlNode(address))
+                        .readStreams().stream().anyMatch(stream -> stream.isRebuild() && stream.isRunning()),
+                connections.executor());
+        return responses.results().entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(entry -> entry.getKey() + " is still rebuilding, which cannot be stopped; it leaves afterwards")
                 .findFirst();

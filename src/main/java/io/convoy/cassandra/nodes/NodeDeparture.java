@@ -29,29 +29,29 @@ import java.util.stream.Stream;
 final class NodeDeparture {
 
     // The error of a node that has not yet learned that the previous node has left. It resolves itself.
-    private static final String MOVING = "data is currently moving";
+    private static final String DATA_MOVING_ERROR = "data is currently moving";
 
     // The error of a 4.1 node that is asked to decommission again while its decommission is running.
-    private static final String STILL_LEAVING = "still decommissioning";
+    private static final String STILL_DECOMMISSIONING_ERROR = "still decommissioning";
 
-    private final Map<String, Future<Optional<String>>> asked = new ConcurrentHashMap<>();
+    private final Map<String, Future<Optional<String>>> callsByAddress = new ConcurrentHashMap<>();
 
     /**
      * The progress of a node's departure from the ring.
      *
      * @param hasFailed whether the departure has ended without success
      */
-    record State(boolean gone, boolean failed, String words) {
-        static State gone(String words) {
-            return new State(true, false, words);
+    record DepartureState(boolean hasLeft, boolean hasFailed, String description) {
+        static DepartureState finished(String description) {
+            return new DepartureState(true, false, description);
         }
 
-        static State underway(String words) {
-            return new State(false, false, words);
+        static DepartureState inProgress(String description) {
+            return new DepartureState(false, false, description);
         }
 
-        static State failed(String words) {
-            return new State(false, true, words);
+        static DepartureState failure(String description) {
+            return new DepartureState(false, true, description);
         }
     }
 
@@ -60,10 +60,10 @@ final class NodeDeparture {
      *
      * @param memory the record of the last attempt; a failed attempt is started again
      */
-    State advance(ClusterConnections link, String address, boolean force, StepMemory<Leaving> memory) {
-        boolean retry = !memory.get().equals(Optional.of(new Leaving(address, false)));
-        State state = advance(link, address, force, retry);
-        memory.set(new Leaving(address, state.failed()));
+    DepartureState pollDeparture(ClusterConnections clusterConnections, String address, boolean force, StepMemory<DepartureAttempt> memory) {
+        boolean retry = !memory.get().equals(Optional.of(new DepartureAttempt(address, false)));
+        DepartureState state = pollDeparture(clusterConnections, address, force, retry);
+        memory.set(new DepartureAttempt(address, state.hasFailed()));
         return state;
     }
 
@@ -72,53 +72,53 @@ final class NodeDeparture {
      *
      * @param retry whether a failed departure is started again
      */
-    State advance(ClusterConnections link, String address, boolean force, boolean retry) {
-        CqlNode node = link.anyCql();
-        Ring ring = Ring.of(link, node);
-        Optional<String> witness = witness(link, ring, address);
-        if (witness.isEmpty()) {
-            return State.underway("no other node answers, so Convoy cannot tell whether " + address + " has left");
+    DepartureState pollDeparture(ClusterConnections clusterConnections, String address, boolean force, boolean retry) {
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Ring ring = Ring.of(clusterConnections, node);
+        Optional<String> observerAddress = findObserver(clusterConnections, ring, address);
+        if (observerAddress.isEmpty()) {
+            return DepartureState.inProgress("no other node answers, so Convoy cannot tell whether " + address + " has left");
         }
-        StorageService other = link.jmx(witness.get());
-        Optional<String> mode = mode(link, address);
-        if (!other.tokenToEndpoint().containsValue(address)
-                && ring.find(address).isEmpty()) {
-            return left(address, mode);
+        StorageService observer = clusterConnections.storageService(observerAddress.get());
+        Optional<String> mode = readMode(clusterConnections, address);
+        if (!observer.tokenToEndpoint().containsValue(address)
+                && ring.findPeer(address).isEmpty()) {
+            return describeRemovedNode(address, mode);
         }
         if (mode.equals(Optional.of("LEAVING"))
-                && ring.find(address)
+                && ring.findPeer(address)
                         .filter(peer -> peer.version().startsWith("4."))
                         .isPresent()) {
-            return resume(address, retry, () -> link.jmx(address).beginDecommission(force));
+            return resumeDecommission(address, retry, () -> clusterConnections.storageService(address).startDecommission(force));
         }
         if (mode.isPresent()) {
-            return decommission(link.jmx(address), mode.get(), force, retry);
+            return advanceDecommission(clusterConnections.storageService(address), mode.get(), force, retry);
         }
-        if (other.liveNodes().contains(address)) {
-            return State.underway(address + " is up for " + witness.get() + " but its JMX does not answer");
+        if (observer.liveNodes().contains(address)) {
+            return DepartureState.inProgress(address + " is up for " + observerAddress.get() + " but its JMX does not answer");
         }
-        return remove(other, address, ring);
+        return advanceRemoval(observer, address, ring);
     }
 
-    private static State left(String address, Optional<String> mode) {
-        return mode.filter(now -> now.equals("LEAVING"))
-                .map(now -> State.underway(address + " is no longer a member and is finishing"))
-                .orElseGet(() -> State.gone(address + " is no longer a member of the ring, its process "
-                        + mode.map(now -> "says " + now).orElse("does not answer")));
+    private static DepartureState describeRemovedNode(String address, Optional<String> mode) {
+        return mode.filter(currentMode -> currentMode.equals("LEAVING"))
+                .map(currentMode -> DepartureState.inProgress(address + " is no longer a member and is finishing"))
+                .orElseGet(() -> DepartureState.finished(address + " is no longer a member of the ring, its process "
+                        + mode.map(currentMode -> "says " + currentMode).orElse("does not answer")));
     }
 
-    private State decommission(StorageService node, String mode, boolean force, boolean retry) {
+    private DepartureState advanceDecommission(StorageService node, String mode, boolean force, boolean retry) {
         String address = node.address();
         return switch (mode) {
-            case "LEAVING" -> State.underway(address + " is leaving: " + leaving(address));
-            case "DECOMMISSIONED" -> State.underway(address + " is decommissioned, but its peers do not know it yet");
+            case "LEAVING" -> DepartureState.inProgress(address + " is leaving: " + describeInitiator(address));
+            case "DECOMMISSIONED" -> DepartureState.inProgress(address + " is decommissioned, but its peers do not know it yet");
             case "DECOMMISSION_FAILED" ->
                 retry
-                        ? begin(address, node.beginDecommission(force), "its decommission was started again")
-                        : State.failed("Decommission of " + address + " failed: "
-                                + answer(address).orElse("see its log"));
-            case "NORMAL" -> normal(node, force, retry);
-            default -> State.underway(address + " is " + mode + "; it can leave when it is NORMAL");
+                        ? trackOperation(address, node.startDecommission(force), "its decommission was started again")
+                        : DepartureState.failure("Decommission of " + address + " failed: "
+                                + findCallError(address).orElse("see its log"));
+            case "NORMAL" -> startDecommissionIfReady(node, force, retry);
+            default -> DepartureState.inProgress(address + " is " + mode + "; it can leave when it is NORMAL");
         };
     }
 
@@ -126,50 +126,50 @@ final class NodeDeparture {
      * Handles a LEAVING node before 5.0, which stays in that mode when its decommission fails. Only a new request
      * distinguishes a failed decommission from a running one.
      */
-    State resume(String address, boolean retry, Supplier<Future<Optional<String>>> decommission) {
-        if (isUnanswered(address)) {
-            return State.underway(address + " is leaving: " + leaving(address));
+    DepartureState resumeDecommission(String address, boolean retry, Supplier<Future<Optional<String>>> decommissionStarter) {
+        if (isCallPending(address)) {
+            return DepartureState.inProgress(address + " is leaving: " + describeInitiator(address));
         }
-        return answer(address)
-                .filter(why -> !retry && !isTransient(why))
-                .map(why -> State.failed("Decommission of " + address + " failed: " + why))
-                .orElseGet(() -> begin(address, decommission.get(), "it is leaving, and was asked to continue"));
+        return findCallError(address)
+                .filter(error -> !retry && !isTransient(error))
+                .map(error -> DepartureState.failure("Decommission of " + address + " failed: " + error))
+                .orElseGet(() -> trackOperation(address, decommissionStarter.get(), "it is leaving, and was asked to continue"));
     }
 
-    private static boolean isTransient(String objection) {
-        return objection.contains(MOVING) || objection.contains(STILL_LEAVING);
+    private static boolean isTransient(String error) {
+        return error.contains(DATA_MOVING_ERROR) || error.contains(STILL_DECOMMISSIONING_ERROR);
     }
 
-    private State normal(StorageService node, boolean force, boolean retry) {
+    private DepartureState startDecommissionIfReady(StorageService node, boolean force, boolean retry) {
         String address = node.address();
-        if (isUnanswered(address)) {
-            return State.underway(address + " was asked to leave");
+        if (isCallPending(address)) {
+            return DepartureState.inProgress(address + " was asked to leave");
         }
-        Set<String> moving = node.movements();
-        moving.remove(address);
-        if (!moving.isEmpty()) {
-            return State.underway(address + " waits until it has seen the end of the movement of " + moving);
+        Set<String> nodesInTransition = node.listNodesInTransition();
+        nodesInTransition.remove(address);
+        if (!nodesInTransition.isEmpty()) {
+            return DepartureState.inProgress(address + " waits until it has seen the end of the movement of " + nodesInTransition);
         }
-        return answer(address)
-                .filter(why -> !retry && !why.contains(MOVING))
-                .map(why -> State.failed(address + " refused to be decommissioned: " + why))
-                .orElseGet(() -> begin(address, node.beginDecommission(force), "its decommission was started"));
+        return findCallError(address)
+                .filter(error -> !retry && !error.contains(DATA_MOVING_ERROR))
+                .map(error -> DepartureState.failure(address + " refused to be decommissioned: " + error))
+                .orElseGet(() -> trackOperation(address, node.startDecommission(force), "its decommission was started"));
     }
 
-    private State remove(StorageService other, String address, Ring ring) {
-        String status = readRemovalStatus(other);
-        if (isUnanswered(address) || !status.startsWith("No token removals")) {
-            return State.underway(address + " is down and is being removed: " + status);
+    private DepartureState advanceRemoval(StorageService observer, String address, Ring ring) {
+        String status = readRemovalStatus(observer);
+        if (isCallPending(address) || !status.startsWith("No token removals")) {
+            return DepartureState.inProgress(address + " is down and is being removed: " + status);
         }
-        Optional<String> why = answer(address);
-        if (why.isPresent()) {
-            asked.remove(address);
-            return State.failed("Removal of " + address + " was refused by " + other.address() + ": " + why.get());
+        Optional<String> error = findCallError(address);
+        if (error.isPresent()) {
+            callsByAddress.remove(address);
+            return DepartureState.failure("Removal of " + address + " was refused by " + observer.address() + ": " + error.get());
         }
-        String hostId = ring.find(address).map(Peer::hostId).orElseGet(() -> other.endpointToHostId()
+        String hostId = ring.findPeer(address).map(Peer::hostId).orElseGet(() -> observer.endpointToHostId()
                 .get(address));
-        return begin(
-                address, other.beginRemoveNode(hostId), "it is down; its removal was started by " + other.address());
+        return trackOperation(
+                address, observer.startRemoveNode(hostId), "it is down; its removal was started by " + observer.address());
     }
 
     /**
@@ -188,35 +188,35 @@ final class NodeDeparture {
         }
     }
 
-    private State begin(String address, Future<Optional<String>> answer, String words) {
-        asked.put(address, answer);
+    private DepartureState trackOperation(String address, Future<Optional<String>> call, String description) {
+        callsByAddress.put(address, call);
         // The wait is short, because most rejections arrive immediately.
-        return answer(address, 500)
-                .filter(why -> !isTransient(why))
-                .map(why -> State.failed(address + ": " + words + " and refused: " + why))
-                .orElseGet(() -> State.underway(address + ": " + words));
+        return findCallError(address, 500)
+                .filter(error -> !isTransient(error))
+                .map(error -> DepartureState.failure(address + ": " + description + " and refused: " + error))
+                .orElseGet(() -> DepartureState.inProgress(address + ": " + description));
     }
 
-    private String leaving(String address) {
-        return isUnanswered(address) ? "started by this Convoy" : "started earlier";
+    private String describeInitiator(String address) {
+        return isCallPending(address) ? "started by this Convoy" : "started earlier";
     }
 
-    private boolean isUnanswered(String address) {
-        Future<Optional<String>> answer = asked.get(address);
-        return answer != null && !answer.isDone();
+    private boolean isCallPending(String address) {
+        Future<Optional<String>> call = callsByAddress.get(address);
+        return call != null && !call.isDone();
     }
 
-    private Optional<String> answer(String address) {
-        return answer(address, 0);
+    private Optional<String> findCallError(String address) {
+        return findCallError(address, 0);
     }
 
-    private Optional<String> answer(String address, long millis) {
-        Future<Optional<String>> answer = asked.get(address);
-        if (answer == null) {
+    private Optional<String> findCallError(String address, long timeoutMillis) {
+        Future<Optional<String>> call = callsByAddress.get(address);
+        if (call == null) {
             return Optional.empty();
         }
         try {
-            return answer.get(millis, TimeUnit.MILLISECONDS);
+            return call.get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
@@ -225,21 +225,21 @@ final class NodeDeparture {
         }
     }
 
-    private static Optional<String> mode(ClusterConnections link, String address) {
+    private static Optional<String> readMode(ClusterConnections clusterConnections, String address) {
         try {
-            return Optional.of(link.jmx(address).operationMode());
+            return Optional.of(clusterConnections.storageService(address).operationMode());
         } catch (UnreachableException e) {
             return Optional.empty();
         }
     }
 
     /** Returns another member in mode NORMAL, which can report on the leaving node. */
-    private static Optional<String> witness(ClusterConnections link, Ring ring, String address) {
-        List<String> others = ring.addresses().stream()
-                .filter(other -> !other.equals(address))
+    private static Optional<String> findObserver(ClusterConnections clusterConnections, Ring ring, String address) {
+        List<String> otherAddresses = ring.addresses().stream()
+                .filter(otherAddress -> !otherAddress.equals(address))
                 .toList();
-        return others.stream()
-                .filter(other -> mode(link, other).filter("NORMAL"::equals).isPresent())
+        return otherAddresses.stream()
+                .filter(otherAddress -> readMode(clusterConnections, otherAddress).filter("NORMAL"::equals).isPresent())
                 .findFirst();
     }
 }

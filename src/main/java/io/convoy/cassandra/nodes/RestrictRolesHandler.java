@@ -11,10 +11,10 @@ import jakarta.inject.Singleton;
 @Singleton
 final class RestrictRolesHandler implements StatelessHandler<RestrictRoles> {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    RestrictRolesHandler(CassandraConnections links) {
-        this.links = links;
+    RestrictRolesHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -24,6 +24,6 @@ final class RestrictRolesHandler implements StatelessHandler<RestrictRoles> {
 
     @Override
     public Outcome advance(RestrictRoles step, StepContext context) {
-        return RoleAccess.apply(links.to(context.cluster()), step.source(), step.datacenter(), false);
+        return RoleAccess.updateAccess(connections.forCluster(context.cluster()), step.source(), step.datacenter(), false);
     }
 }

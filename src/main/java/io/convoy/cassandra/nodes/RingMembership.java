@@ -3,9 +3,9 @@ package io.convoy.cassandra.nodes;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.notes.RunNotes;
@@ -34,25 +34,25 @@ import java.util.stream.Collectors;
 @Singleton
 final class RingMembership implements NodeMembershipCheck {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-    private static final Duration LOOK_LATER = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final NodeDeparture departure = new NodeDeparture();
 
-    RingMembership(CassandraConnections links) {
-        this.links = links;
+    RingMembership(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
-    public boolean knows(String software) {
+    public boolean supportsSoftware(String software) {
         return software.equals("cassandra");
     }
 
     @Override
-    public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
-        RetireNodes asked = new RetireNodes(step.datacenter(), step.software(), step.version(), nodes);
-        return obstacle(context.cluster(), context.notes(), asked, addresses(step));
+    public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+        RetireNodes narrowedStep = new RetireNodes(step.datacenter(), step.software(), step.version(), nodes);
+        return findRingObstacle(context.cluster(), context.notes(), narrowedStep, plannedAddresses(step));
     }
 
     /**
@@ -60,67 +60,67 @@ final class RingMembership implements NodeMembershipCheck {
      *
      * @param leavingAddresses the addresses of all nodes that are about to be deleted
      */
-    Optional<Outcome> obstacle(Cluster cluster, RunNotes notes, RetireNodes step, Set<String> leaving) {
-        ClusterConnections link = links.to(cluster);
-        Set<String> addresses = addresses(step);
-        CqlNode witness = witness(link, leaving);
-        Collection<String> hostIds = NodeAnswers.ask(
-                        addresses, address -> link.jmx(address).hostId(), links.threads())
-                .given()
+    Optional<Outcome> findRingObstacle(Cluster cluster, RunNotes notes, RetireNodes step, Set<String> leavingAddresses) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        Set<String> addresses = plannedAddresses(step);
+        CqlNode remainingNode = connectToRemainingNode(clusterConnections, leavingAddresses);
+        Collection<String> hostIds = NodeResponses.queryAll(
+                        addresses, address -> clusterConnections.storageService(address).hostId(), connections.executor())
+                .results()
                 .values();
-        return members(Ring.read(witness), step, hostIds).stream()
+        return findMembersInRing(Ring.read(remainingNode), step, hostIds).stream()
                 .findFirst()
-                .map(member -> leave(
-                        link,
+                .map(member -> removeMember(
+                        clusterConnections,
                         member,
                         step.datacenter(),
-                        DatacenterUse.describeNeed(cluster, notes, member.datacenter(), witness)));
+                        DatacenterDependencies.describeDependentKeyspaces(cluster, notes, member.datacenter(), remainingNode)));
     }
 
-    private Outcome leave(ClusterConnections link, Peer member, String planned, String needed) {
-        if (!member.datacenter().equals(planned) || !needed.isEmpty()) {
+    private Outcome removeMember(ClusterConnections clusterConnections, Peer member, String plannedDatacenter, String dependentKeyspaces) {
+        if (!member.datacenter().equals(plannedDatacenter) || !dependentKeyspaces.isEmpty()) {
             return new Outcome.Blocked(
                     "Node " + member.address() + " is still in the ring, as a member of " + member.datacenter()
-                            + (needed.isEmpty() ? "" : ", to which keyspaces are replicated: " + needed)
+                            + (dependentKeyspaces.isEmpty() ? "" : ", to which keyspaces are replicated: " + dependentKeyspaces)
                             + ". Run 'nodetool decommission' on it. Convoy deletes it after it has left",
-                    LOOK_LATER);
+                    BLOCKED_POLL_INTERVAL);
         }
         // The memory pretends that the node was asked before, so that a failed departure is reported instead of being
         // restarted forever.
-        StepMemory<Leaving> asked = new StepMemory<>(Optional.of(new Leaving(member.address(), false)));
-        NodeDeparture.State state = departure.advance(link, member.address(), true, asked);
-        return state.failed()
-                ? new Outcome.Blocked(state.words() + ". Convoy deletes it after it has left the ring", LOOK_LATER)
-                : Outcome.waiting("Before it is deleted, " + state.words(), LOOK_AGAIN);
+        StepMemory<DepartureAttempt> memory = new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
+        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, member.address(), true, memory);
+        return state.hasFailed()
+                ? new Outcome.Blocked(state.description() + ". Convoy deletes it after it has left the ring", BLOCKED_POLL_INTERVAL)
+                : Outcome.waiting("Before it is deleted, " + state.description(), POLL_INTERVAL);
     }
 
     /**
      * Returns the step's nodes that are in the ring. If the plan lacks the address of a node, all members of the
      * datacenter are included.
      */
-    static List<Peer> members(Ring ring, RetireNodes step, Collection<String> hostIds) {
-        Set<String> addresses = addresses(step);
-        boolean unnamed = addresses.size() < step.nodes().size();
+    static List<Peer> findMembersInRing(Ring ring, RetireNodes step, Collection<String> hostIds) {
+        Set<String> addresses = plannedAddresses(step);
+        boolean hasUnknownAddresses = addresses.size() < step.nodes().size();
         return ring.peers().stream()
                 .filter(peer -> addresses.contains(peer.address())
                         || hostIds.contains(peer.hostId())
-                        || (unnamed && peer.datacenter().equals(step.datacenter())))
+                        || (hasUnknownAddresses && peer.datacenter().equals(step.datacenter())))
                 .toList();
     }
 
     /** Returns a session to a node that stays in the cluster, because the view of the leaving nodes may be stale. */
-    private static CqlNode witness(ClusterConnections link, Set<String> leaving) {
-        return Ring.read(link.anyCql()).addresses().stream()
-                .filter(address -> !leaving.contains(address))
-                .flatMap(address -> answering(link, address).stream())
+    private static CqlNode connectToRemainingNode(ClusterConnections clusterConnections, Set<String> leavingAddresses) {
+        return Ring.read(clusterConnections.connectToAnyNode()).addresses().stream()
+                .filter(address -> !leavingAddresses.contains(address))
+                .flatMap(address -> tryConnect(clusterConnections, address).stream())
                 .findFirst()
                 .orElseThrow(() -> new UnreachableException("No remaining node answers, so Convoy cannot tell whether "
-                        + String.join(", ", leaving) + " have left"));
+                        + String.join(", ", leavingAddresses) + " have left"));
     }
 
-    private static Optional<CqlNode> answering(ClusterConnections link, String address) {
+    private static Optional<CqlNode> tryConnect(ClusterConnections clusterConnections, String address) {
         try {
-            CqlNode node = link.cql(address);
+            CqlNode node = clusterConnections.cqlNode(address);
             Ring.read(node);
             return Optional.of(node);
         } catch (UnreachableException e) {
@@ -128,7 +128,7 @@ final class RingMembership implements NodeMembershipCheck {
         }
     }
 
-    private static Set<String> addresses(RetireNodes step) {
+    private static Set<String> plannedAddresses(RetireNodes step) {
         return step.nodes().stream()
                 .map(PlannedNode::address)
                 .flatMap(Optional::stream)

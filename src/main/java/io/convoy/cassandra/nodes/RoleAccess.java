@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 final class RoleAccess {
 
-    private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private RoleAccess() {}
 
@@ -29,53 +29,53 @@ final class RoleAccess {
      * Grants or revokes access to {@code datacenter} for every restricted role that may use {@code source}. The outcome
      * is done only when a poll finds nothing left to change.
      */
-    static Outcome apply(ClusterConnections link, String source, String datacenter, boolean granted) {
-        CqlNode node = link.anyCql();
-        Set<String> inRing =
-                Ring.of(link, node).peers().stream().map(Peer::datacenter).collect(Collectors.toSet());
-        if (!inRing.contains(source) || (granted && !inRing.contains(datacenter))) {
+    static Outcome updateAccess(ClusterConnections clusterConnections, String source, String datacenter, boolean shouldGrant) {
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Set<String> ringDatacenters =
+                Ring.of(clusterConnections, node).peers().stream().map(Peer::datacenter).collect(Collectors.toSet());
+        if (!ringDatacenters.contains(source) || (shouldGrant && !ringDatacenters.contains(datacenter))) {
             return Outcome.retry("The ring must have both " + source + " and " + datacenter
-                    + " to change roles, and has " + new TreeSet<>(inRing));
+                    + " to change roles, and has " + new TreeSet<>(ringDatacenters));
         }
-        Map<String, Set<String>> limits = new TreeMap<>(Roles.readDatacenterLimits(node));
-        limits.values().removeIf(datacenters -> !datacenters.contains(source));
-        Map<String, Set<String>> changes = changes(limits, inRing, datacenter, granted);
+        Map<String, Set<String>> datacentersByRole = new TreeMap<>(Roles.readDatacenterLimits(node));
+        datacentersByRole.values().removeIf(datacenters -> !datacenters.contains(source));
+        Map<String, Set<String>> changes = computeChanges(datacentersByRole, ringDatacenters, datacenter, shouldGrant);
         if (changes.isEmpty()) {
             return Outcome.done(
-                    limits.isEmpty()
+                    datacentersByRole.isEmpty()
                             ? "No role is limited to " + source
-                            : "The limited roles of " + source + " have " + (granted ? "" : "no ") + "access to "
-                                    + datacenter + ": " + limits);
+                            : "The limited roles of " + source + " have " + (shouldGrant ? "" : "no ") + "access to "
+                                    + datacenter + ": " + datacentersByRole);
         }
         for (Map.Entry<String, Set<String>> role : changes.entrySet()) {
             try {
-                node.change("ALTER ROLE " + Cql.name(role.getKey()) + " WITH ACCESS TO DATACENTERS "
-                        + role.getValue().stream().map(Cql::text).collect(Collectors.joining(", ", "{", "}")));
+                node.executeSchemaChange("ALTER ROLE " + Cql.quoteIdentifier(role.getKey()) + " WITH ACCESS TO DATACENTERS "
+                        + role.getValue().stream().map(Cql::quoteString).collect(Collectors.joining(", ", "{", "}")));
             } catch (NodeRefusedException e) {
                 return Outcome.retry(
-                        "The datacenters of the role " + role.getKey() + " could not be changed: " + e.objection());
+                        "The datacenters of the role " + role.getKey() + " could not be changed: " + e.nodeMessage());
             }
         }
-        return Outcome.waiting("Changed the datacenters of " + String.join(", ", changes.keySet()), CHECK_AGAIN);
+        return Outcome.waiting("Changed the datacenters of " + String.join(", ", changes.keySet()), POLL_INTERVAL);
     }
 
     /**
      * Returns the new datacenter set of each role that needs a change. Datacenters that have left the ring are dropped,
      * because Cassandra rejects their names.
      */
-    static Map<String, Set<String>> changes(
-            Map<String, Set<String>> limits, Set<String> inRing, String datacenter, boolean granted) {
+    static Map<String, Set<String>> computeChanges(
+            Map<String, Set<String>> datacentersByRole, Set<String> ringDatacenters, String datacenter, boolean shouldGrant) {
         Map<String, Set<String>> changes = new TreeMap<>();
-        limits.forEach((role, datacenters) -> {
-            if (datacenters.contains(datacenter) != granted) {
-                Set<String> changed = new TreeSet<>(datacenters);
-                changed.retainAll(inRing);
-                if (granted) {
-                    changed.add(datacenter);
+        datacentersByRole.forEach((role, datacenters) -> {
+            if (datacenters.contains(datacenter) != shouldGrant) {
+                Set<String> newDatacenters = new TreeSet<>(datacenters);
+                newDatacenters.retainAll(ringDatacenters);
+                if (shouldGrant) {
+                    newDatacenters.add(datacenter);
                 } else {
-                    changed.remove(datacenter);
+                    newDatacenters.remove(datacenter);
                 }
-                changes.put(role, changed);
+                changes.put(role, newDatacenters);
             }
         });
         return changes;

@@ -9,7 +9,7 @@ import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.ring.SchemaAgreement;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
@@ -32,14 +32,14 @@ import java.util.function.Supplier;
 @Singleton
 final class SetReplicationHandler implements StatelessHandler<SetReplication> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final SchemaAgreement agreement;
 
-    SetReplicationHandler(CassandraConnections links) {
-        this.links = links;
-        this.agreement = new SchemaAgreement(links);
+    SetReplicationHandler(CassandraConnections connections) {
+        this.connections = connections;
+        this.agreement = new SchemaAgreement(connections);
     }
 
     @Override
@@ -49,49 +49,49 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
 
     @Override
     public Outcome advance(SetReplication step, StepContext context) {
-        ClusterConnections link = links.to(context.cluster());
-        CqlNode node = link.anyCql();
-        Optional<Replication> before = Schema.replication(node, step.keyspace());
-        Ring ring = Ring.of(link, node);
-        Replication wanted = withoutGoneDatacenters(step.replication(), ring, context.cluster());
-        Optional<String> apart = agreement.disagreement(link, ring);
-        if (apart.isPresent()) {
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Optional<Replication> currentReplication = SchemaReader.readReplication(node, step.keyspace());
+        Ring ring = Ring.of(clusterConnections, node);
+        Replication targetReplication = withoutRemovedDatacenters(step.replication(), ring, context.cluster());
+        Optional<String> disagreement = agreement.findDisagreement(clusterConnections, ring);
+        if (disagreement.isPresent()) {
             // A schema change during a schema disagreement would make the disagreement worse.
             return Outcome.waiting(
                     "Keyspace " + step.keyspace()
-                            + before.map(now -> " has " + now).orElse(" is not listed") + ", but " + apart.get(),
-                    LOOK_AGAIN);
+                            + currentReplication.map(replication -> " has " + replication).orElse(" is not listed") + ", but " + disagreement.get(),
+                    POLL_INTERVAL);
         }
-        if (before.isEmpty()) {
-            return Schema.replication(node, step.keyspace()).isEmpty()
+        if (currentReplication.isEmpty()) {
+            return SchemaReader.readReplication(node, step.keyspace()).isEmpty()
                     ? Outcome.done("Keyspace " + step.keyspace() + " has been dropped, so there is nothing to change")
-                    : Outcome.waiting("Keyspace " + step.keyspace() + " has just appeared", LOOK_AGAIN);
+                    : Outcome.waiting("Keyspace " + step.keyspace() + " has just appeared", POLL_INTERVAL);
         }
-        if (before.get().equals(wanted) || before.get().equals(step.replication())) {
-            return Outcome.done("Keyspace " + step.keyspace() + " is replicated as " + before.get()
+        if (currentReplication.get().equals(targetReplication) || currentReplication.get().equals(step.replication())) {
+            return Outcome.done("Keyspace " + step.keyspace() + " is replicated as " + currentReplication.get()
                     + ", and all nodes that are up agree on the schema");
         }
-        return alter(new SetReplication(step.keyspace(), wanted), before.get(), node, () -> listDownNodes(link, ring));
+        return alterKeyspace(new SetReplication(step.keyspace(), targetReplication), currentReplication.get(), node, () -> listDownNodes(clusterConnections, ring));
     }
 
     /**
      * Removes the datacenters without nodes from the replication, because Cassandra rejects their names. A new
      * datacenter is kept, so that its absence causes an error.
      */
-    static Replication withoutGoneDatacenters(Replication planned, Ring ring, Cluster cluster) {
-        Map<String, Integer> factors = new TreeMap<>(planned.factors());
+    static Replication withoutRemovedDatacenters(Replication plannedReplication, Ring ring, Cluster cluster) {
+        Map<String, Integer> factors = new TreeMap<>(plannedReplication.factors());
         factors.keySet()
-                .removeIf(datacenter -> ring.in(datacenter).isEmpty()
+                .removeIf(datacenter -> ring.peersIn(datacenter).isEmpty()
                         && cluster.target().stream()
                                 .flatMap(target -> target.datacenters().stream())
-                                .noneMatch(coming -> coming.datacenter().name().equals(datacenter)));
-        return planned.isPerDatacenter() && !factors.isEmpty() ? Replication.perDatacenter(factors) : planned;
+                                .noneMatch(newDatacenter -> newDatacenter.datacenter().name().equals(datacenter)));
+        return plannedReplication.isPerDatacenter() && !factors.isEmpty() ? Replication.perDatacenter(factors) : plannedReplication;
     }
 
-    private static List<Peer> listDownNodes(ClusterConnections link, Ring ring) {
-        GossipView gossip = GossipView.ofAny(ring.addresses(), link);
+    private static List<Peer> listDownNodes(ClusterConnections clusterConnections, Ring ring) {
+        GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
         return ring.peers().stream()
-                .filter(peer -> gossip.isKnown() && !gossip.live().contains(peer.address()))
+                .filter(peer -> gossip.isKnown() && !gossip.liveNodes().contains(peer.address()))
                 .toList();
     }
 
@@ -99,10 +99,10 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
      * Asks the operator to start or remove the stopped nodes. Convoy does not remove them itself, because they may hold
      * hints and replicas, and restarting them loses nothing.
      */
-    private static Outcome askForStoppedNodes(String change, List<Peer> stopped) {
+    private static Outcome askForStoppedNodes(String description, List<Peer> stoppedNodes) {
         return Outcome.NeedsOperator.of(
-                change + " is refused while a node that was shut down is in the ring",
-                stopped.stream()
+                description + " is refused while a node that was shut down is in the ring",
+                stoppedNodes.stream()
                         .map(peer -> "Start " + peer.address() + " of " + peer.datacenter()
                                 + ". If it is gone for good, run 'nodetool removenode " + peer.hostId()
                                 + "' on another node, and never start it again.")
@@ -110,22 +110,22 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
                 Duration.ofSeconds(5));
     }
 
-    private static Outcome alter(
-            SetReplication step, Replication before, CqlNode node, Supplier<List<Peer>> downNodes) {
-        String change = "ALTER KEYSPACE " + step.keyspace() + " from " + before + " to " + step.replication();
+    private static Outcome alterKeyspace(
+            SetReplication step, Replication currentReplication, CqlNode node, Supplier<List<Peer>> downNodes) {
+        String description = "ALTER KEYSPACE " + step.keyspace() + " from " + currentReplication + " to " + step.replication();
         try {
-            node.change("ALTER KEYSPACE " + Cql.name(step.keyspace()) + " WITH replication = "
-                    + Cql.map(step.replication()));
+            node.executeSchemaChange("ALTER KEYSPACE " + Cql.quoteIdentifier(step.keyspace()) + " WITH replication = "
+                    + Cql.formatReplication(step.replication()));
         } catch (NodeRefusedException e) {
-            List<Peer> stopped = downNodes.get().stream()
-                    .filter(peer -> e.objection().contains("not in normal state"))
+            List<Peer> stoppedNodes = downNodes.get().stream()
+                    .filter(peer -> e.nodeMessage().contains("not in normal state"))
                     .toList();
-            return stopped.isEmpty()
-                    ? Outcome.retry(change + " was refused: " + e.objection())
-                    : askForStoppedNodes(change, stopped);
+            return stoppedNodes.isEmpty()
+                    ? Outcome.retry(description + " was refused: " + e.nodeMessage())
+                    : askForStoppedNodes(description, stoppedNodes);
         } catch (UnreachableException e) {
-            return Outcome.waiting(change + " got no answer; Convoy checks whether it took effect", LOOK_AGAIN);
+            return Outcome.waiting(description + " got no answer; Convoy checks whether it took effect", POLL_INTERVAL);
         }
-        return Outcome.waiting(change + " was accepted; waiting until all nodes agree", Duration.ofMillis(300));
+        return Outcome.waiting(description + " was accepted; waiting until all nodes agree", Duration.ofMillis(300));
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.settings.EffectiveSettings;
@@ -26,18 +26,18 @@ import java.util.Optional;
 @Singleton
 final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
 
-    private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * How long unreadable nodes are tolerated before the step blocks. A node may refuse logins for some seconds after
      * its roles have arrived.
      */
-    private static final Duration GRACE = Duration.ofMinutes(2);
+    private static final Duration LOGIN_GRACE_PERIOD = Duration.ofMinutes(2);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    VerifySettingsHandler(CassandraConnections links) {
-        this.links = links;
+    VerifySettingsHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -48,54 +48,54 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
     @Override
     public Outcome advance(VerifySettings step, StepContext context) {
         Cluster cluster = context.cluster();
-        ClusterConnections link = links.to(cluster);
-        Ring ring = Ring.of(link);
-        NodeAnswers<EffectiveSettings> old = NodeAnswers.ask(
-                ring.in(step.source()).stream().map(Peer::address).toList(), node -> read(link, node), links.threads());
-        if (old.given().isEmpty() || ring.in(step.datacenter()).isEmpty()) {
-            String missing = old.given().isEmpty() ? step.source() : step.datacenter();
-            return unreadable("No node of " + missing + " answers", old.silent().values(), context);
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        Ring ring = Ring.of(clusterConnections);
+        NodeResponses<EffectiveSettings> sourceSettings = NodeResponses.queryAll(
+                ring.peersIn(step.source()).stream().map(Peer::address).toList(), node -> readSettings(clusterConnections, node), connections.executor());
+        if (sourceSettings.results().isEmpty() || ring.peersIn(step.datacenter()).isEmpty()) {
+            String silentDatacenter = sourceSettings.results().isEmpty() ? step.source() : step.datacenter();
+            return waitOrBlock("No node of " + silentDatacenter + " answers", sourceSettings.failures().values(), context);
         }
-        Map<String, Endpoint> endpoints = ring.doors();
-        NodeAnswers<Optional<EffectiveSettings>> found = NodeAnswers.ask(
-                ring.in(step.datacenter()).stream().map(Peer::address).toList(),
-                node -> step.beforeRoles() && links.requiresLogin(cluster, Objects.requireNonNull(endpoints.get(node)))
+        Map<String, Endpoint> endpoints = ring.cqlEndpoints();
+        NodeResponses<Optional<EffectiveSettings>> targetSettings = NodeResponses.queryAll(
+                ring.peersIn(step.datacenter()).stream().map(Peer::address).toList(),
+                node -> step.beforeRoles() && connections.requiresLogin(cluster, Objects.requireNonNull(endpoints.get(node)))
                         ? Optional.empty()
-                        : Optional.of(read(link, node)),
-                links.threads());
+                        : Optional.of(readSettings(clusterConnections, node)),
+                connections.executor());
 
-        SettingsVerdict verdict =
-                new SettingsVerdict(step, EffectiveSettings.commonOf(old.given().values()));
-        found.given().forEach((node, settings) -> verdict.add(label(cluster, node), settings));
-        if (!found.silent().isEmpty() && !verdict.hasCriticalDifferences()) {
-            return unreadable(
+        NewNodeSettingsCheck check =
+                new NewNodeSettingsCheck(step, EffectiveSettings.commonOf(sourceSettings.results().values()));
+        targetSettings.results().forEach((node, settings) -> check.addNode(describeNode(cluster, node), settings));
+        if (!targetSettings.failures().isEmpty() && !check.hasCriticalDifferences()) {
+            return waitOrBlock(
                     "Some nodes of " + step.datacenter() + " cannot be read",
-                    found.silent().values(),
+                    targetSettings.failures().values(),
                     context);
         }
-        return verdict.outcome();
+        return check.outcome();
     }
 
-    private static EffectiveSettings read(ClusterConnections link, String node) {
-        return EffectiveSettings.of(new NodeViews(link.cql(node)).settings());
+    private static EffectiveSettings readSettings(ClusterConnections clusterConnections, String node) {
+        return EffectiveSettings.of(new NodeLocalTables(clusterConnections.cqlNode(node)).readSettings());
     }
 
-    private static Outcome unreadable(String what, Collection<String> reasons, StepContext context) {
+    private static Outcome waitOrBlock(String problem, Collection<String> reasons, StepContext context) {
         String message =
-                what + ", so the settings are not checked and the new nodes get no data: " + String.join("; ", reasons);
-        return Duration.between(context.attemptStarted(), context.now()).compareTo(GRACE) < 0
-                ? Outcome.waiting(message, CHECK_AGAIN)
+                problem + ", so the settings are not checked and the new nodes get no data: " + String.join("; ", reasons);
+        return Duration.between(context.attemptStarted(), context.now()).compareTo(LOGIN_GRACE_PERIOD) < 0
+                ? Outcome.waiting(message, POLL_INTERVAL)
                 : new Outcome.Blocked(
                         message
                                 + ". Compare these nodes' authenticator, role_manager and client_encryption_options with"
                                 + " their orders, correct them and restart the nodes; the run then continues",
-                        CHECK_AGAIN.multipliedBy(10));
+                        POLL_INTERVAL.multipliedBy(10));
     }
 
     /**
      * Returns the node's inventory name with its address, or only the address if the inventory does not list the node.
      */
-    private static String label(Cluster cluster, String address) {
+    private static String describeNode(Cluster cluster, String address) {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
                 .flatMap(planned -> planned.datacenter().nodes(cluster.name()).stream())

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.planning;
 
-import io.convoy.cassandra.link.Credentials;
+import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.model.ClientConnection;
-import io.convoy.cassandra.preflight.ClusterMigration;
+import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologySource;
@@ -27,12 +27,12 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
 
     private static final Logger LOG = Logger.getLogger(AddDatacenterPlanner.class);
 
-    private final TopologySource source;
-    private final AddDatacenterPlan plan;
+    private final TopologySource topologySource;
+    private final AddDatacenterPlanBuilder planBuilder;
 
-    AddDatacenterPlanner(TopologySource source, PlanningSettings settings, ComparisonSettings comparison) {
-        this.source = source;
-        this.plan = new AddDatacenterPlan(comparison.added(settings.policy()));
+    AddDatacenterPlanner(TopologySource topologySource, PlanningSettings settings, ComparisonSettings comparisonSettings) {
+        this.topologySource = topologySource;
+        this.planBuilder = new AddDatacenterPlanBuilder(comparisonSettings.applyTo(settings.policy()));
     }
 
     @Override
@@ -41,52 +41,52 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster) {
-        return plan.of(fleet, look(cluster));
+    public ChangePlan createPlan(String fleet, Cluster cluster) {
+        return planBuilder.buildPlan(fleet, observeCluster(cluster));
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster) {
-        return plan.facts(look(cluster));
+    public List<Fact> readFacts(Cluster cluster) {
+        return planBuilder.collectFacts(observeCluster(cluster));
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster, PlatformPhases platform) {
-        return plan.of(fleet, look(cluster), platform);
+    public ChangePlan createPlan(String fleet, Cluster cluster, PlatformPhases platform) {
+        return planBuilder.buildPlan(fleet, observeCluster(cluster), platform);
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster, PlatformPhases platform) {
-        return plan.facts(look(cluster), platform);
+    public List<Fact> readFacts(Cluster cluster, PlatformPhases platform) {
+        return planBuilder.collectFacts(observeCluster(cluster), platform);
     }
 
     @Override
-    public Optional<List<String>> clients(Cluster cluster) {
-        return look(cluster).first().observed().map(Topology::clients).map(AddDatacenterPlanner::told);
+    public Optional<List<String>> describeClients(Cluster cluster) {
+        return observeCluster(cluster).firstMigration().observedTopology().map(Topology::clients).map(AddDatacenterPlanner::describeClients);
     }
 
     /** Returns one line for each combination of role and driver, with the addresses from which it connects. */
-    private static List<String> told(List<ClientConnection> clients) {
-        Map<String, TreeSet<String>> addresses = new TreeMap<>();
-        clients.forEach(client -> addresses
-                .computeIfAbsent(client.username() + ", " + client.driver(), who -> new TreeSet<>())
+    private static List<String> describeClients(List<ClientConnection> clients) {
+        Map<String, TreeSet<String>> addressesByClient = new TreeMap<>();
+        clients.forEach(client -> addressesByClient
+                .computeIfAbsent(client.username() + ", " + client.driver(), clientKey -> new TreeSet<>())
                 .add(client.client()));
-        return addresses.entrySet().stream()
-                .map(who -> who.getKey() + ", from " + String.join(", ", who.getValue()))
+        return addressesByClient.entrySet().stream()
+                .map(clientKey -> clientKey.getKey() + ", from " + String.join(", ", clientKey.getValue()))
                 .toList();
     }
 
-    private ClusterMigration look(Cluster cluster) {
+    private CassandraClusterMigration observeCluster(Cluster cluster) {
         if (cluster.access().isEmpty()) {
-            return ClusterMigration.of(cluster, Optional.empty());
+            return CassandraClusterMigration.of(cluster, Optional.empty());
         }
         try {
-            return ClusterMigration.of(cluster, Optional.of(source.observe(cluster)));
-        } catch (UnreachableClusterException | Credentials.UnreadableSecret e) {
+            return CassandraClusterMigration.of(cluster, Optional.of(topologySource.observe(cluster)));
+        } catch (UnreachableClusterException | CredentialResolver.UnreadableSecretException e) {
             LOG.infof(
                     "Convoy cannot observe cluster %s and plans it from the inventory alone: %s",
                     cluster.name(), e.getMessage());
-            return ClusterMigration.unobserved(cluster, Optional.ofNullable(e.getMessage()));
+            return CassandraClusterMigration.ofUnobserved(cluster, Optional.ofNullable(e.getMessage()));
         }
     }
 }

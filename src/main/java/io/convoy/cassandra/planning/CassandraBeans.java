@@ -2,9 +2,9 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.CassandraSettings;
-import io.convoy.cassandra.link.Credentials;
-import io.convoy.cassandra.link.Logins;
-import io.convoy.cassandra.link.Platforms;
+import io.convoy.cassandra.link.CredentialResolver;
+import io.convoy.cassandra.link.CassandraLogins;
+import io.convoy.cassandra.link.PlatformDirectories;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.plan.review.PlanService;
@@ -22,23 +22,23 @@ final class CassandraBeans {
 
     @Produces
     @Singleton
-    CassandraConnections links(
-            PlanningSettings planning, CassandraSettings settings, PlanService plans, @All List<PlatformNodeDirectory> directories) {
-        PlanningPolicy policy = planning.policy();
-        Logins.OwnRole ownRole = new Logins.OwnRole(policy.superuser(), policy.password());
-        Credentials credentials = new Credentials(System::getenv, Set.of(policy.password()));
-        Logins logins = new Logins(
-                credentials, ownRole, cluster -> !plans.listApprovals(cluster).isEmpty(), new Platforms(directories));
-        return new CassandraConnections(logins, settings.patience(), settings.jumpCommands());
+    CassandraConnections createConnections(
+            PlanningSettings planningSettings, CassandraSettings settings, PlanService plans, @All List<PlatformNodeDirectory> directories) {
+        PlanningPolicy policy = planningSettings.policy();
+        CassandraLogins.OwnRole ownRole = new CassandraLogins.OwnRole(policy.superuser(), policy.password());
+        CredentialResolver credentials = new CredentialResolver(System::getenv, Set.of(policy.password()));
+        CassandraLogins logins = new CassandraLogins(
+                credentials, ownRole, cluster -> !plans.listApprovals(cluster).isEmpty(), new PlatformDirectories(directories));
+        return new CassandraConnections(logins, settings.timeouts(), settings.jumpCommands());
     }
 
-    void close(@Disposes CassandraConnections links) {
-        links.close();
+    void closeConnections(@Disposes CassandraConnections connections) {
+        connections.close();
     }
 
     @Produces
     @Singleton
-    PreflightChecks preflightChecks(PlanningSettings planning) {
-        return new PreflightChecks(planning.policy());
+    PreflightChecks createPreflightChecks(PlanningSettings planningSettings) {
+        return new PreflightChecks(planningSettings.policy());
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.model.ClientHabits;
+import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.preflight.ClientChecks;
 import io.convoy.cassandra.ring.Ring;
@@ -30,13 +30,13 @@ import java.util.stream.Collectors;
 @Singleton
 final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final KnownTools tools;
 
-    CheckConsistencyHandler(CassandraConnections links, KnownTools tools) {
-        this.links = links;
+    CheckConsistencyHandler(CassandraConnections connections, KnownTools tools) {
+        this.connections = connections;
         this.tools = tools;
     }
 
@@ -47,90 +47,90 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
 
     @Override
     public Outcome advance(CheckConsistency step, StepContext context) {
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
-        return judge(
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
+        return evaluateUsage(
                 step,
                 ring.addresses(),
-                link.habits(ring.addresses(), links.threads()).without(tools),
+                clusterConnections.sampleClientUsage(ring.addresses(), connections.executor()).excludingTools(tools),
                 context);
     }
 
-    static Outcome judge(CheckConsistency step, Collection<String> nodes, ClientHabits habits, StepContext context) {
-        if (!habits.isKnown()) {
-            return Outcome.waiting("Client requests were counted once; the second count follows", LOOK_AGAIN);
+    static Outcome evaluateUsage(CheckConsistency step, Collection<String> nodes, ClientConsistencyUsage clientUsage, StepContext context) {
+        if (!clientUsage.isKnown()) {
+            return Outcome.waiting("Client requests were counted once; the second count follows", POLL_INTERVAL);
         }
-        Optional<Outcome> transactions = step.allAtOnce() ? Optional.empty() : objectToTransactions(habits, context);
-        if (transactions.isPresent()) {
-            return transactions.get();
+        Optional<Outcome> transactionObjection = step.allAtOnce() ? Optional.empty() : objectToTransactions(clientUsage, context);
+        if (transactionObjection.isPresent()) {
+            return transactionObjection.get();
         }
         List<Finding> findings =
-                ClientChecks.crossing(habits, step.datacenter()).toList();
+                ClientChecks.checkCrossDatacenterLevels(clientUsage, step.datacenter()).toList();
         String blockers = findings.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .map(PreflightHandler::words)
+                .map(PreflightHandler::describeFinding)
                 .collect(Collectors.joining(" "));
         if (!blockers.isEmpty()) {
-            return new Outcome.Blocked(blockers, LOOK_AGAIN);
+            return new Outcome.Blocked(blockers, POLL_INTERVAL);
         }
-        List<String> silent = nodes.stream()
-                .filter(node -> !habits.lately().containsKey(node))
+        List<String> unsampledNodes = nodes.stream()
+                .filter(node -> !clientUsage.recentCounts().containsKey(node))
                 .toList();
-        if (!silent.isEmpty()) {
+        if (!unsampledNodes.isEmpty()) {
             return Outcome.waiting(
-                    "Waits for the request counters of " + String.join(", ", silent)
+                    "Waits for the request counters of " + String.join(", ", unsampledNodes)
                             + ", which have not been read twice",
-                    LOOK_AGAIN);
+                    POLL_INTERVAL);
         }
-        context.notes().putMeasurement("clients/transactions", measureTransactions(habits, context));
-        return done(habits, findings);
+        context.notes().putMeasurement("clients/transactions", measureTransactions(clientUsage, context));
+        return toDoneOutcome(clientUsage, findings);
     }
 
-    private static Optional<Outcome> objectToTransactions(ClientHabits habits, StepContext context) {
+    private static Optional<Outcome> objectToTransactions(ClientConsistencyUsage clientUsage, StepContext context) {
         return StepObjections.raise(
                 context,
                 "Clients have used lightweight transactions, but this plan moves clients one by one: with one IF NOT EXISTS in each"
                         + " datacenter, both may succeed. Waive a keyspace whose transactions never run in both at the same time."
                         + " Otherwise roll back and plan again; the new plan moves all clients at once",
-                habits.transactionKeyspaces().stream()
+                clientUsage.transactionKeyspaces().stream()
                         .map(keyspace -> StepObjection.waivable(
                                 "transactions",
                                 keyspace,
                                 "Its replicas have counted "
-                                        + Plurals.format(habits.prepares().getOrDefault(keyspace, 0L), "Paxos round")
+                                        + Plurals.format(clientUsage.preparesByKeyspace().getOrDefault(keyspace, 0L), "Paxos round")
                                         + " since they were started."))
                         .toList(),
-                LOOK_AGAIN);
+                POLL_INTERVAL);
     }
 
-    private static Measurement measureTransactions(ClientHabits habits, StepContext context) {
+    private static Measurement measureTransactions(ClientConsistencyUsage clientUsage, StepContext context) {
         List<List<String>> rows = new ArrayList<>();
-        habits.prepares().forEach((keyspace, count) -> {
-            String waived = StepObjections.isWaived(context, "transactions:" + keyspace) ? "waived" : "counted";
+        clientUsage.preparesByKeyspace().forEach((keyspace, count) -> {
+            String treatment = StepObjections.isWaived(context, "transactions:" + keyspace) ? "waived" : "counted";
             rows.add(List.of(
                     keyspace,
                     count.toString(),
-                    habits.tools().isUserKeyspace(keyspace) ? waived : "a tool's; left out"));
+                    clientUsage.tools().isUserKeyspace(keyspace) ? treatment : "a tool's; left out"));
         });
         return new Measurement(
                 "Lightweight transactions before the cutover",
                 context.now(),
                 "CasPrepareLatency of each keyspace, summed over "
-                        + Plurals.format(habits.everything().size(), "node") + ". A keyspace without any is not listed.",
+                        + Plurals.format(clientUsage.totalCounts().size(), "node") + ". A keyspace without any is not listed.",
                 List.of("Keyspace", "Paxos rounds", "Treatment"),
                 rows,
                 List.of(
                         "Transactions before a node's last start, and those that begin after this check, are not seen."));
     }
 
-    private static Outcome done(ClientHabits habits, List<Finding> findings) {
-        String compared =
-                "The request counters of " + Plurals.format(habits.lately().size(), "node") + ", read twice "
-                        + habits.over().toSeconds()
+    private static Outcome toDoneOutcome(ClientConsistencyUsage clientUsage, List<Finding> findings) {
+        String summary =
+                "The request counters of " + Plurals.format(clientUsage.recentCounts().size(), "node") + ", read twice "
+                        + clientUsage.interval().toSeconds()
                         + " s apart, show no more requests at QUORUM, SERIAL or ALL than Cassandra itself and tools explain";
         return findings.isEmpty()
-                ? Outcome.done(compared)
+                ? Outcome.done(summary)
                 : Outcome.done(
-                        compared, findings.stream().map(PreflightHandler::words).collect(Collectors.joining(" ")));
+                        summary, findings.stream().map(PreflightHandler::describeFinding).collect(Collectors.joining(" ")));
     }
 }

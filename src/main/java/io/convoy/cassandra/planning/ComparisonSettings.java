@@ -15,7 +15,7 @@ interface ComparisonSettings {
      */
     Map<Environment, Integer> percent();
 
-    default PlanningPolicy added(PlanningPolicy policy) {
-        return new PlanningPolicy(policy.superuser(), policy.password(), policy.pace(), percent());
+    default PlanningPolicy applyTo(PlanningPolicy policy) {
+        return new PlanningPolicy(policy.superuser(), policy.password(), policy.rates(), percent());
     }
 }

@@ -24,69 +24,69 @@ final class CutoverPhase {
     static final String PHASE = "cutover";
 
     /** The time between two samples of the request counters. */
-    static final Duration APART = Duration.ofSeconds(10);
+    static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(10);
 
-    static final Duration PEOPLE = Duration.ofMinutes(15);
-    static final Duration PEOPLE_AT_MOST = Duration.ofDays(7);
+    static final Duration EXPECTED_OPERATOR_TIME = Duration.ofMinutes(15);
+    static final Duration OPERATOR_TIME_LIMIT = Duration.ofDays(7);
 
-    private final DatacenterMigration move;
+    private final DatacenterMigration migration;
     private final PlanningPolicy policy;
-    private final WorkRates pace;
+    private final WorkRates rates;
 
-    CutoverPhase(DatacenterMigration move, PlanningPolicy policy) {
-        this.move = move;
+    CutoverPhase(DatacenterMigration migration, PlanningPolicy policy) {
+        this.migration = migration;
         this.policy = policy;
-        this.pace = policy.pace();
+        this.rates = policy.rates();
     }
 
-    List<StepDraft> steps() {
-        List<StepDraft> steps = new ArrayList<>(List.of(levels()));
-        if (move.hasDatacenterLimits()) {
+    List<StepDraft> createSteps() {
+        List<StepDraft> steps = new ArrayList<>(List.of(checkConsistencyLevels()));
+        if (migration.restrictsRolesByDatacenter()) {
             steps.add(extendRoles());
         }
-        steps.addAll(new ClientMove(move, policy).steps());
-        steps.addAll(List.of(hints(), verifyAgain()));
+        steps.addAll(new ClientCutoverSteps(migration, policy).createSteps());
+        steps.addAll(List.of(deliverHints(), verifyAgain()));
         return steps;
     }
 
     private StepDraft extendRoles() {
-        String target = move.targetName();
+        String target = migration.targetName();
         return StepDraft.of(
                         PHASE,
                         "extend-roles-" + target,
-                        "Give the roles that are limited to " + move.source() + " access to " + target,
-                        new ExtendRoles(move.source(), target),
-                        pace.schemaChange())
+                        "Give the roles that are limited to " + migration.source() + " access to " + target,
+                        new ExtendRoles(migration.source(), target),
+                        rates.schemaChange())
                 .withReason("The nodes of " + target
                         + " refuse a role whose ACCESS TO DATACENTERS does not name them. This comes"
                         + " only now, so that these roles cannot read from a datacenter that is still empty.")
                 .undoneBy(
-                        new RestrictRoles(move.source(), target),
+                        new RestrictRoles(migration.source(), target),
                         "The roles lose their access to " + target + " again.");
     }
 
-    private StepDraft levels() {
+    private StepDraft checkConsistencyLevels() {
         return StepDraft.of(
                         PHASE,
                         "check-consistency",
                         "Check the consistency levels that clients use",
-                        new CheckConsistency(move.source(), move.hasTransactions()),
-                        APART.multipliedBy(2))
-                .withTimeLimit(PEOPLE_AT_MOST)
+                        new CheckConsistency(migration.source(), migration.hasTransactions()),
+                        SAMPLE_INTERVAL.multipliedBy(2))
+                .withTimeLimit(OPERATOR_TIME_LIMIT)
                 .withReason("Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by"
                         + " the old nodes and a single new one. Once the old nodes have left, a quorum"
                         + " read of the new ones may miss it.")
                 .notUndone("This step changes nothing.");
     }
 
-    private StepDraft hints() {
-        String source = move.source();
+    private StepDraft deliverHints() {
+        String source = migration.source();
         return StepDraft.of(
                         PHASE,
                         "deliver-hints-" + source,
                         "Wait until " + source + " has delivered its hints",
                         new DeliverHints(source),
-                        APART.multipliedBy(4))
+                        SAMPLE_INTERVAL.multipliedBy(4))
                 .withTimeLimit(Duration.ofDays(1))
                 .withReason("If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the"
                         + " old node leaves.")
@@ -94,19 +94,19 @@ final class CutoverPhase {
     }
 
     private StepDraft verifyAgain() {
-        String target = move.targetName();
+        String target = migration.targetName();
         return StepDraft.of(
                         PHASE,
                         "verify-again-" + target,
-                        "Compare " + target + " with " + move.source() + " again",
+                        "Compare " + target + " with " + migration.source() + " again",
                         new VerifyDatacenter(
                                 target,
-                                move.source(),
-                                move.comparedKeyspaces(),
-                                policy.samples(move),
+                                migration.source(),
+                                migration.comparedKeyspaces(),
+                                policy.findSamplePercentages(migration),
                                 Optional.of(true)),
-                        pace.secondComparison(move))
-                .withTimeLimit(StepDraft.defaultLimit(pace.comparison(move)))
+                        rates.estimateSecondComparison(migration))
+                .withTimeLimit(StepDraft.defaultLimit(rates.estimateComparison(migration)))
                 .withReason("Moving the clients may have taken days. A new node that was down for longer than hints are"
                         + " kept (three hours) lacks the writes of that time, and the next steps remove the"
                         + " copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node"
@@ -120,20 +120,20 @@ final class CutoverPhase {
      *
      * @param leavingDatacenters the datacenters that will be removed; at least one
      */
-    static StepDraft pointOfNoReturn(List<String> leaving) {
-        String sources = String.join(" and ", leaving);
-        boolean one = leaving.size() == 1;
+    static StepDraft draftPointOfNoReturn(List<String> leavingDatacenters) {
+        String sources = String.join(" and ", leavingDatacenters);
+        boolean isSingle = leavingDatacenters.size() == 1;
         return StepDraft.of(
                         "point of no return",
                         "point-of-no-return",
                         "Give up the rollback to " + sources,
                         new PointOfNoReturn("From here on " + sources + " no longer "
-                                + (one ? "receives writes, and its" : "receive writes, and their")
+                                + (isSingle ? "receives writes, and its" : "receive writes, and their")
                                 + " nodes leave. Going back would be a new migration."),
-                        PEOPLE)
+                        EXPECTED_OPERATOR_TIME)
                 .withReason("Up to here the run can be rolled back. The next step makes the data of " + sources
                         + " stale. Convoy first checks that the plan moves every keyspace that has replicas there.")
                 .notUndone("This is the point of no return.")
-                .withTimeLimit(PEOPLE_AT_MOST);
+                .withTimeLimit(OPERATOR_TIME_LIMIT);
     }
 }

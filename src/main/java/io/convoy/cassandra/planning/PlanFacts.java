@@ -2,8 +2,8 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
-import io.convoy.cassandra.model.Member;
-import io.convoy.cassandra.preflight.ClusterMigration;
+import io.convoy.cassandra.model.RingMember;
+import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.RingChecks;
@@ -24,32 +24,32 @@ import java.util.stream.Collectors;
  */
 public final class PlanFacts {
 
-    private static final String NODE = "node.";
-    private static final String KEYSPACE = "keyspace.";
-    private static final String REPLICATION = ".replication";
+    private static final String NODE_PREFIX = "node.";
+    private static final String KEYSPACE_PREFIX = "keyspace.";
+    private static final String REPLICATION_SUFFIX = ".replication";
 
     private PlanFacts() {}
 
-    static List<Fact> of(ClusterMigration all, PlanningPolicy policy) {
-        DatacenterMigration move = all.first();
+    static List<Fact> collectFacts(CassandraClusterMigration clusterMigration, PlanningPolicy policy) {
+        DatacenterMigration migration = clusterMigration.firstMigration();
         List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("observed", move.observed().isPresent() ? "yes" : "no", Weight.BINDING));
-        all.moves().forEach(each -> target(each, facts));
-        move.clientsQuiet()
+        facts.add(new Fact("observed", migration.observedTopology().isPresent() ? "yes" : "no", Weight.BINDING));
+        clusterMigration.datacenterMigrations().forEach(datacenterMigration -> addTargetFacts(datacenterMigration, facts));
+        migration.clientQuietPeriod()
                 .ifPresent(quiet -> facts.add(new Fact("clients.quiet", DurationText.format(quiet), Weight.BINDING)));
-        move.observed().ifPresent(topology -> {
-            software(move, topology, facts);
-            members(move, facts);
-            all.moves().forEach(each -> data(each, facts));
-            keyspaces(topology, facts);
-            if (move.hasTransactions()) {
+        migration.observedTopology().ifPresent(topology -> {
+            addSoftwareFacts(migration, topology, facts);
+            addMemberFacts(migration, facts);
+            clusterMigration.datacenterMigrations().forEach(datacenterMigration -> addDataSizeFact(datacenterMigration, facts));
+            addKeyspaceFacts(topology, facts);
+            if (migration.hasTransactions()) {
                 facts.add(new Fact("clients.transactions", "lightweight transactions", Weight.BINDING));
             }
-            if (!move.sourceSettings().requiresLogin()) {
+            if (!migration.sourceSettings().requiresLogin()) {
                 facts.add(new Fact("cluster.authentication", "none", Weight.BINDING));
                 return;
             }
-            if (move.hasDatacenterLimits()) {
+            if (migration.restrictsRolesByDatacenter()) {
                 facts.add(new Fact("cluster.network_authorizer", "CassandraNetworkAuthorizer", Weight.BINDING));
             }
             String superuser = policy.superuser();
@@ -62,22 +62,22 @@ public final class PlanFacts {
     }
 
     /** Returns whether the plan was made from an observed cluster rather than from the inventory alone. */
-    public static boolean haveSeenTheCluster(List<Fact> facts) {
+    public static boolean wasClusterObserved(List<Fact> facts) {
         return facts.stream()
                 .anyMatch(fact -> fact.name().equals("observed") && fact.value().equals("yes"));
     }
 
     /** Returns the datacenter and rack of each observed node, by address. */
-    public static Map<String, String> nodes(List<Fact> facts) {
-        return named(facts, NODE, "");
+    public static Map<String, String> extractNodes(List<Fact> facts) {
+        return extractByName(facts, NODE_PREFIX, "");
     }
 
     /** Returns the replication of each observed keyspace, by name. */
-    public static Map<String, String> replications(List<Fact> facts) {
-        return named(facts, KEYSPACE, REPLICATION);
+    public static Map<String, String> extractReplications(List<Fact> facts) {
+        return extractByName(facts, KEYSPACE_PREFIX, REPLICATION_SUFFIX);
     }
 
-    private static Map<String, String> named(List<Fact> facts, String prefix, String suffix) {
+    private static Map<String, String> extractByName(List<Fact> facts, String prefix, String suffix) {
         return facts.stream()
                 .filter(fact -> fact.name().startsWith(prefix) && fact.name().endsWith(suffix))
                 .collect(Collectors.toMap(
@@ -86,54 +86,54 @@ public final class PlanFacts {
                         Fact::value));
     }
 
-    private static void target(DatacenterMigration move, List<Fact> facts) {
-        Datacenter target = move.target();
-        String place = target.provider() + " " + target.region();
-        String role = move.replaces() ? "replaces " + move.source() : "beside " + move.source();
-        facts.add(new Fact("target." + target.name(), role + ", " + place, Weight.BINDING));
-        TreeMap<String, List<PlannedNode>> racks = move.targetNodes().stream()
+    private static void addTargetFacts(DatacenterMigration migration, List<Fact> facts) {
+        Datacenter target = migration.target();
+        String location = target.provider() + " " + target.region();
+        String role = migration.replacesSource() ? "replaces " + migration.source() : "beside " + migration.source();
+        facts.add(new Fact("target." + target.name(), role + ", " + location, Weight.BINDING));
+        TreeMap<String, List<PlannedNode>> racks = migration.targetNodes().stream()
                 .collect(Collectors.groupingBy(PlannedNode::rack, TreeMap::new, Collectors.toList()));
         racks.forEach((rack, nodes) ->
-                facts.add(new Fact("target." + target.name() + "." + rack, described(nodes), Weight.BINDING)));
+                facts.add(new Fact("target." + target.name() + "." + rack, describeNodes(nodes), Weight.BINDING)));
     }
 
-    private static String described(List<PlannedNode> nodes) {
-        return nodes.stream().map(PlanFacts::described).collect(Collectors.joining(", "));
+    private static String describeNodes(List<PlannedNode> nodes) {
+        return nodes.stream().map(PlanFacts::describeNode).collect(Collectors.joining(", "));
     }
 
-    private static String described(PlannedNode node) {
+    private static String describeNode(PlannedNode node) {
         return node.name()
                 + node.address().map(address -> " " + address).orElse("")
                 + node.nodeSize().map(size -> " " + size).orElse("");
     }
 
-    private static void software(DatacenterMigration move, Topology topology, List<Fact> facts) {
+    private static void addSoftwareFacts(DatacenterMigration migration, Topology topology, List<Fact> facts) {
         facts.add(new Fact("cluster.name", topology.clusterName(), Weight.BINDING));
         facts.add(new Fact("cluster.partitioner", topology.partitioner(), Weight.BINDING));
         facts.add(new Fact("cluster.snitch", topology.snitch(), Weight.BINDING));
         String versions =
-                move.members().map(Member::version).distinct().sorted().collect(Collectors.joining(", "));
+                migration.members().map(RingMember::version).distinct().sorted().collect(Collectors.joining(", "));
         facts.add(new Fact("cluster.versions", versions, Weight.REVIEW));
-        boolean agreed = RingChecks.heldVersions(topology).size() == 1;
-        facts.add(new Fact("cluster.schema", agreed ? "one version" : "several versions", Weight.INFORMATIVE));
+        boolean hasSchemaAgreement = RingChecks.groupNodesBySchemaVersion(topology).size() == 1;
+        facts.add(new Fact("cluster.schema", hasSchemaAgreement ? "one version" : "several versions", Weight.INFORMATIVE));
     }
 
-    private static void members(DatacenterMigration move, List<Fact> facts) {
-        move.members()
+    private static void addMemberFacts(DatacenterMigration migration, List<Fact> facts) {
+        migration.members()
                 .map(member ->
-                        new Fact(NODE + member.address(), member.datacenter() + " " + member.rack(), Weight.BINDING))
+                        new Fact(NODE_PREFIX + member.address(), member.datacenter() + " " + member.rack(), Weight.BINDING))
                 .forEach(facts::add);
     }
 
-    private static void data(DatacenterMigration move, List<Fact> facts) {
-        ByteSize data = move.data();
-        facts.add(new Fact("data." + move.source(), "at most " + data, Weight.INFORMATIVE));
+    private static void addDataSizeFact(DatacenterMigration migration, List<Fact> facts) {
+        ByteSize dataSize = migration.estimateDataSize();
+        facts.add(new Fact("data." + migration.source(), "at most " + dataSize, Weight.INFORMATIVE));
     }
 
-    private static void keyspaces(Topology topology, List<Fact> facts) {
+    private static void addKeyspaceFacts(Topology topology, List<Fact> facts) {
         topology.keyspaces().stream()
                 .map(keyspace -> new Fact(
-                        KEYSPACE + keyspace.name() + REPLICATION,
+                        KEYSPACE_PREFIX + keyspace.name() + REPLICATION_SUFFIX,
                         keyspace.replication().toString(),
                         Weight.BINDING))
                 .forEach(facts::add);

@@ -22,6 +22,6 @@ interface PlanningSettings {
     String password();
 
     default PlanningPolicy policy() {
-        return new PlanningPolicy(role(), new SecretReference(password()), WorkRates.USUAL);
+        return new PlanningPolicy(role(), new SecretReference(password()), WorkRates.DEFAULT);
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.planning;
 
-import io.convoy.cassandra.preflight.ClusterMigration;
+import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologySource;
@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 @Singleton
 final class PreflightHandler implements StatelessHandler<Preflight> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final TopologySource source;
+    private final TopologySource topologySource;
     private final PreflightChecks checks;
 
-    PreflightHandler(TopologySource source, PreflightChecks checks) {
-        this.source = source;
+    PreflightHandler(TopologySource topologySource, PreflightChecks checks) {
+        this.topologySource = topologySource;
         this.checks = checks;
     }
 
@@ -41,32 +41,32 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
 
     @Override
     public Outcome advance(Preflight step, StepContext context) {
-        Topology topology = source.observe(context.cluster());
-        ClusterMigration all = ClusterMigration.of(context.cluster(), Optional.of(topology));
-        List<Finding> findings = checks.judge(all);
+        Topology topology = topologySource.observe(context.cluster());
+        CassandraClusterMigration clusterMigration = CassandraClusterMigration.of(context.cluster(), Optional.of(topology));
+        List<Finding> findings = checks.collectFindings(clusterMigration);
         String blockers = findings.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .map(PreflightHandler::words)
+                .map(PreflightHandler::describeFinding)
                 .collect(Collectors.joining(" "));
         if (!blockers.isEmpty()) {
-            return new Outcome.Blocked(blockers, LOOK_AGAIN);
+            return new Outcome.Blocked(blockers, POLL_INTERVAL);
         }
         // The new nodes are skipped: neither clients nor Convoy can log in to them before they have a replica of
         // system_auth.
-        boolean countedTwice = topology.members().stream()
-                .filter(member -> !all.first().newDatacenters().contains(member.datacenter()))
-                .allMatch(member -> topology.habits().lately().containsKey(member.address()));
-        if (!countedTwice) {
-            return Outcome.waiting("Client requests were counted once; the second count follows", LOOK_AGAIN);
+        boolean wereAllSampledTwice = topology.members().stream()
+                .filter(member -> !clusterMigration.firstMigration().newDatacenters().contains(member.datacenter()))
+                .allMatch(member -> topology.clientUsage().recentCounts().containsKey(member.address()));
+        if (!wereAllSampledTwice) {
+            return Outcome.waiting("Client requests were counted once; the second count follows", POLL_INTERVAL);
         }
-        String seen = "Saw " + Plurals.format(topology.members().size(), "node") + ", "
+        String summary = "Saw " + Plurals.format(topology.members().size(), "node") + ", "
                 + Plurals.format(topology.keyspaces().size(), "replicated keyspace") + " and no blocker";
         return new Outcome.Done(Stream.concat(
-                        Stream.of(seen), findings.stream().map(finding -> finding.severity() + ": " + words(finding)))
+                        Stream.of(summary), findings.stream().map(finding -> finding.severity() + ": " + describeFinding(finding)))
                 .toList());
     }
 
-    static String words(Finding finding) {
+    static String describeFinding(Finding finding) {
         return finding.subject() + ": " + finding.message() + " " + finding.remedy();
     }
 }

@@ -18,12 +18,12 @@ final class ProvisionPhase {
 
     static final String PHASE = "provision";
 
-    private final DatacenterMigration move;
-    private final WorkRates pace;
+    private final DatacenterMigration migration;
+    private final WorkRates rates;
 
-    ProvisionPhase(DatacenterMigration move, PlanningPolicy policy) {
-        this.move = move;
-        this.pace = policy.pace();
+    ProvisionPhase(DatacenterMigration migration, PlanningPolicy policy) {
+        this.migration = migration;
+        this.rates = policy.rates();
     }
 
     /**
@@ -31,47 +31,47 @@ final class ProvisionPhase {
      *
      * @param startSteps the steps with which the provisioner or platform starts the nodes
      */
-    List<StepDraft> steps(List<StepDraft> start) {
-        List<StepDraft> steps = new ArrayList<>(start);
-        steps.add(move.isOperated() ? stays(join()) : leaves(join()));
-        steps.addAll(SettingsSteps.afterJoin(move));
-        steps.add(preflight());
+    List<StepDraft> createSteps(List<StepDraft> startSteps) {
+        List<StepDraft> steps = new ArrayList<>(startSteps);
+        steps.add(migration.isOperatorManaged() ? withoutUndo(awaitJoin()) : withDecommissionUndo(awaitJoin()));
+        steps.addAll(SettingsSteps.draftChecksAfterJoin(migration));
+        steps.add(checkNewNodes());
         return steps;
     }
 
-    private StepDraft join() {
-        String target = move.targetName();
-        Map<String, Integer> perRack = move.targetNodes().stream()
+    private StepDraft awaitJoin() {
+        String target = migration.targetName();
+        Map<String, Integer> nodesPerRack = migration.targetNodes().stream()
                 .collect(Collectors.groupingBy(PlannedNode::rack, Collectors.summingInt(node -> 1)));
         return StepDraft.of(
                         PHASE,
                         "join-" + target,
                         "Wait until all nodes of " + target + " are in the ring",
-                        new JoinDatacenter(target, perRack),
-                        pace.nodeJoin().multipliedBy(move.targetNodes().size()))
+                        new JoinDatacenter(target, nodesPerRack),
+                        rates.nodeJoin().multipliedBy(migration.targetNodes().size()))
                 .withReason("Replication may change only when every node of the new datacenter owns its ranges and agrees"
                         + " on the schema. A node that joins later would own ranges that count as copied but"
                         + " are not.");
     }
 
-    private StepDraft leaves(StepDraft join) {
-        return join.undoneBy(
-                new LeaveDatacenter(move.targetName()),
+    private StepDraft withDecommissionUndo(StepDraft joinStep) {
+        return joinStep.undoneBy(
+                new LeaveDatacenter(migration.targetName()),
                 "The new nodes leave the ring. Only system_auth still has a replica on them, so the last node"
                         + " leaves with --force.");
     }
 
-    private static StepDraft stays(StepDraft join) {
-        return join.notUndone("The rollback removes the nodes from the ring when they have stopped.");
+    private static StepDraft withoutUndo(StepDraft joinStep) {
+        return joinStep.notUndone("The rollback removes the nodes from the ring when they have stopped.");
     }
 
-    private StepDraft preflight() {
+    private StepDraft checkNewNodes() {
         return StepDraft.of(
                         PHASE,
-                        "preflight-" + move.targetName(),
+                        "preflight-" + migration.targetName(),
                         "Check the new nodes before anything is written to them",
-                        new Preflight(move.source(), move.targetName()),
-                        SafetyPhase.LOOK)
+                        new Preflight(migration.source(), migration.targetName()),
+                        SafetyPhase.CHECK_DURATION)
                 .withReason(
                         "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges"
                                 + " as copied skips them and still reports success.")

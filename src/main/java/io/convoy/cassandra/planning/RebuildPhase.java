@@ -2,7 +2,7 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.cassandra.preflight.KeyspaceMove;
+import io.convoy.cassandra.preflight.KeyspaceMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
@@ -20,25 +20,25 @@ import java.util.Optional;
 /** Creates the steps that fill the new datacenter under a schema freeze and then compare it with the old one. */
 final class RebuildPhase {
 
-    private static final Duration FREEZE = Duration.ofMinutes(1);
+    private static final Duration EXPECTED_FREEZE_TIME = Duration.ofMinutes(1);
     /** The time limit of the freeze step, which waits for open permits. These may last for hours. */
-    private static final Duration LONGEST_PERMIT = Duration.ofHours(6);
+    private static final Duration FREEZE_TIME_LIMIT = Duration.ofHours(6);
 
-    private final DatacenterMigration move;
+    private final DatacenterMigration migration;
     private final PlanningPolicy policy;
-    private final WorkRates pace;
+    private final WorkRates rates;
 
-    RebuildPhase(DatacenterMigration move, PlanningPolicy policy) {
-        this.move = move;
+    RebuildPhase(DatacenterMigration migration, PlanningPolicy policy) {
+        this.migration = migration;
         this.policy = policy;
-        this.pace = policy.pace();
+        this.rates = policy.rates();
     }
 
-    List<StepDraft> steps(NodeSteps nodes) {
-        List<StepDraft> steps = new ArrayList<>(List.of(freeze()));
-        steps.addAll(nodes.fill(move).orElseGet(() -> List.of(rebuild())));
-        move.keyspacesWithViews().stream().map(this::repairViews).forEach(steps::add);
-        steps.addAll(List.of(release(), verify()));
+    List<StepDraft> createSteps(NodeLifecycleSteps nodeSteps) {
+        List<StepDraft> steps = new ArrayList<>(List.of(freezeSchema()));
+        steps.addAll(nodeSteps.customFillSteps(migration).orElseGet(() -> List.of(rebuildDatacenter())));
+        migration.keyspacesWithViews().stream().map(this::repairViews).forEach(steps::add);
+        steps.addAll(List.of(releaseSchema(), verifyDatacenter()));
         return steps;
     }
 
@@ -47,93 +47,93 @@ final class RebuildPhase {
                         "rebuild",
                         "repair-views-" + keyspace,
                         "Repair the materialized views of " + keyspace,
-                        new RepairViews(keyspace, List.of(move.source(), move.targetName())),
-                        pace.comparison(move).multipliedBy(2))
+                        new RepairViews(keyspace, List.of(migration.source(), migration.targetName())),
+                        rates.estimateComparison(migration).multipliedBy(2))
                 .withReason("A view and its table are on different nodes and are copied at different times. If a row"
                         + " changed in between, the new view may still have its old entry. Only a repair"
                         + " removes it.")
                 .notUndone("A repair only adds missing writes and deletions to replicas.");
     }
 
-    private StepDraft freeze() {
+    private StepDraft freezeSchema() {
         return StepDraft.of(
                         "freeze",
                         "freeze-schema",
                         "Block DROP and TRUNCATE of tables",
-                        new FreezeSchema(move.allDatacenters()),
-                        FREEZE)
+                        new FreezeSchema(migration.allDatacenters()),
+                        EXPECTED_FREEZE_TIME)
                 .withReason(
                         "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the"
                                 + " truncated rows back. Convoy waits for open permits, then every node of every"
                                 + " datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes"
                                 + " also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed.")
                 .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue.")
-                .withTimeLimit(LONGEST_PERMIT);
+                .withTimeLimit(FREEZE_TIME_LIMIT);
     }
 
-    private StepDraft rebuild() {
-        String target = move.targetName();
+    private StepDraft rebuildDatacenter() {
+        String target = migration.targetName();
         return StepDraft.of(
                         "rebuild",
                         "rebuild-" + target,
                         "Copy every range to " + target,
                         new RebuildDatacenter(
                                 target,
-                                move.source(),
+                                migration.source(),
                                 rebuiltKeyspaces(),
-                                pace.rebuiltAtOnce(move),
-                                move.throttle().map(ByteSize::bytes)),
-                        pace.rebuild(move))
+                                rates.chooseRebuildConcurrency(migration),
+                                migration.throttle().map(ByteSize::bytes)),
+                        rates.estimateRebuild(migration))
                 .withReason("A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
                         + " rows that only a quorum had. Here each new replica of a range reads from a"
                         + " different replica of the source, so that whatever a quorum of "
-                        + move.source() + " had before the copy, a quorum read in "
+                        + migration.source() + " had before the copy, a quorum read in "
                         + target
                         + " finds. If a new node misses a write during the copy, only the later comparison"
-                        + " finds it. " + pace.reckoned(move))
+                        + " finds it. " + rates.explainRebuildEstimate(migration))
                 .undoneBy(
                         new DeliverHints(target),
                         "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas.");
     }
 
-    private StepDraft release() {
-        return StepDraft.of("release", "release-schema", "Allow DROP and TRUNCATE again", new ReleaseSchema(), FREEZE)
+    private StepDraft releaseSchema() {
+        return StepDraft.of("release", "release-schema", "Allow DROP and TRUNCATE again", new ReleaseSchema(), EXPECTED_FREEZE_TIME)
                 .withReason("Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both"
                         + " datacenters.")
                 .notUndone("A rollback streams nothing, so it needs no freeze.");
     }
 
-    private StepDraft verify() {
-        String target = move.targetName();
+    private StepDraft verifyDatacenter() {
+        String target = migration.targetName();
         return StepDraft.of(
                         "verification",
                         "verify-" + target,
-                        "Compare " + target + " with " + move.source(),
+                        "Compare " + target + " with " + migration.source(),
                         new VerifyDatacenter(
                                 target,
-                                move.source(),
-                                move.comparedKeyspaces(),
-                                policy.samples(move),
+                                migration.source(),
+                                migration.comparedKeyspaces(),
+                                policy.findSamplePercentages(migration),
                                 Optional.empty()),
-                        pace.comparison(move))
+                        rates.estimateComparison(migration))
                 .withReason("A successful rebuild does not prove that the data is complete: it reads one replica of each"
                         + " range, and reports success even when it streamed nothing. system_distributed and"
                         + " system_traces are left out, because every repair writes to them. "
-                        + pace.comparisonReckoned(move))
+                        + rates.explainComparisonEstimate(migration))
                 .undoneBy(
-                        ClientSteps.noClientsOn(target, move),
+                        ClientSteps.createNoClientsProof(target, migration),
                         "This check has nothing to undo. But from here on a rollback removes replicas from " + target
                                 + ", so it first checks that no client is left there.")
-                .withTimeLimit(ClientSteps.limitWithQuietTime(StepDraft.defaultLimit(pace.comparison(move)), move));
+                .withTimeLimit(ClientSteps.limitWithQuietTime(StepDraft.defaultLimit(rates.estimateComparison(migration)), migration));
     }
 
     /**
      * Returns the keyspaces to rebuild. This excludes system_auth, which was repaired earlier because logins need it.
      */
     private List<String> rebuiltKeyspaces() {
-        return move.keyspaces().stream()
+        return migration.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())
-                .map(KeyspaceMove::name)
+                .map(KeyspaceMigration::name)
                 .toList();
     }
 }

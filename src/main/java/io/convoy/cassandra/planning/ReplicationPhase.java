@@ -1,7 +1,7 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.cassandra.preflight.KeyspaceMove;
+import io.convoy.cassandra.preflight.KeyspaceMigration;
 import io.convoy.cassandra.preflight.OperatorReplication;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
@@ -20,47 +20,47 @@ final class ReplicationPhase {
 
     private static final String PHASE = "replication";
 
-    private final DatacenterMigration move;
-    private final WorkRates pace;
+    private final DatacenterMigration migration;
+    private final WorkRates rates;
 
-    ReplicationPhase(DatacenterMigration move, PlanningPolicy policy) {
-        this.move = move;
-        this.pace = policy.pace();
+    ReplicationPhase(DatacenterMigration migration, PlanningPolicy policy) {
+        this.migration = migration;
+        this.rates = policy.rates();
     }
 
     /**
      * Returns the steps for one batch of keyspaces. The first batch also checks the settings of the new datacenter,
      * which has no user keyspaces yet.
      */
-    List<StepDraft> steps(boolean isFirstBatch) {
-        List<KeyspaceMove> pending = move.keyspaces().stream()
-                .filter(keyspace -> !keyspace.isSpread())
+    List<StepDraft> createSteps(boolean isFirstBatch) {
+        List<KeyspaceMigration> pendingKeyspaces = migration.keyspaces().stream()
+                .filter(keyspace -> !keyspace.isAlreadyExpanded())
                 .toList();
         List<StepDraft> steps = new ArrayList<>();
-        pending.stream()
-                .filter(KeyspaceMove::isSystemAuth)
-                .forEach(auth -> steps.addAll(List.of(replicate(auth), repair(auth))));
+        pendingKeyspaces.stream()
+                .filter(KeyspaceMigration::isSystemAuth)
+                .forEach(auth -> steps.addAll(List.of(draftReplication(auth), draftRepair(auth))));
         if (isFirstBatch) {
-            steps.addAll(SettingsSteps.afterRoles(move, PHASE));
+            steps.addAll(SettingsSteps.draftChecksAfterRoles(migration, PHASE));
         }
-        ClientSteps.checkEmpty(move, isFirstBatch, PHASE).ifPresent(steps::add);
-        pending.stream()
+        ClientSteps.draftEmptyDatacenterCheck(migration, isFirstBatch, PHASE).ifPresent(steps::add);
+        pendingKeyspaces.stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())
-                .map(this::replicate)
+                .map(this::draftReplication)
                 .forEach(steps::add);
         return steps;
     }
 
-    private StepDraft replicate(KeyspaceMove keyspace) {
+    private StepDraft draftReplication(KeyspaceMigration keyspace) {
         String name = keyspace.name();
-        String target = move.targetName();
+        String target = migration.targetName();
         StepDraft draft = StepDraft.of(
                 PHASE,
                 "replicate-" + name,
                 "Replicate " + name + " to " + target + " as well",
-                new SetReplication(name, keyspace.spread()),
-                pace.schemaChange());
-        if (OperatorReplication.decides(name, move)) {
+                new SetReplication(name, keyspace.expandedReplication()),
+                rates.schemaChange());
+        if (OperatorReplication.isManagedByOperator(name, migration)) {
             return draft.withReason(
                             "k8ssandra-operator may have done so already; the repair that follows is left to Convoy.")
                     .notUndone(
@@ -70,28 +70,28 @@ final class ReplicationPhase {
         if (keyspace.isSystemAuth()) {
             return draft.withReason("This comes first, so that users and Convoy can log in to the new nodes.")
                     .undoneBy(
-                            new SetReplication(name, withOneReplica(keyspace.settled())),
+                            new SetReplication(name, withOneReplica(keyspace.preparedReplication())),
                             "One replica must stay in " + target
                                     + " while its nodes are active (Cassandra refuses to remove it); it is removed"
                                     + " when the nodes have left.");
         }
-        return draft.withReason(whyReplicated(keyspace))
+        return draft.withReason(explainReplication(keyspace))
                 .undoneBy(
-                        new SetReplication(name, keyspace.settled()),
-                        "Back to " + keyspace.settled() + "; the copies on the new nodes are deleted with them.");
+                        new SetReplication(name, keyspace.preparedReplication()),
+                        "Back to " + keyspace.preparedReplication() + "; the copies on the new nodes are deleted with them.");
     }
 
     /** Returns the replication with one replica in each new datacenter. */
-    private Replication withOneReplica(Replication settled) {
-        Replication replication = settled;
-        for (String datacenter : move.newDatacenters()) {
+    private Replication withOneReplica(Replication baseReplication) {
+        Replication replication = baseReplication;
+        for (String datacenter : migration.newDatacenters()) {
             replication = replication.withReplicas(datacenter, 1);
         }
         return replication;
     }
 
-    private String whyReplicated(KeyspaceMove keyspace) {
-        String target = move.targetName();
+    private String explainReplication(KeyspaceMigration keyspace) {
+        String target = migration.targetName();
         if (keyspace.isSystem()) {
             return "Cassandra itself writes here. Without replicas in " + target
                     + ", repairs and traces fail once the old datacenter is gone.";
@@ -101,7 +101,7 @@ final class ReplicationPhase {
                 + " still report success.";
     }
 
-    private StepDraft repair(KeyspaceMove keyspace) {
+    private StepDraft draftRepair(KeyspaceMigration keyspace) {
         return StepDraft.of(
                         PHASE,
                         "repair-" + keyspace.name(),
@@ -109,11 +109,11 @@ final class ReplicationPhase {
                         new RepairKeyspace(
                                 keyspace.name(),
                                 Stream.concat(
-                                                move.together().stream().map(DatacenterMigration::source),
-                                                move.newDatacenters().stream())
+                                                migration.allMigrationsOfPlan().stream().map(DatacenterMigration::source),
+                                                migration.newDatacenters().stream())
                                         .distinct()
                                         .toList()),
-                        pace.smallRepair())
+                        rates.estimateSmallRepair())
                 .withReason("Until then the new nodes know no roles and refuse every login.")
                 .notUndone("A repair only adds missing data to replicas.");
     }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.cassandra.preflight.KeyspaceMove;
+import io.convoy.cassandra.preflight.KeyspaceMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
@@ -17,14 +17,14 @@ import java.util.Optional;
 final class RetirementPhase {
 
     static final String PHASE = "retirement";
-    static final String GONE = "This step comes after the point of no return.";
+    static final String NO_UNDO_NOTE = "This step comes after the point of no return.";
 
-    private final DatacenterMigration move;
-    private final WorkRates pace;
+    private final DatacenterMigration migration;
+    private final WorkRates rates;
 
-    RetirementPhase(DatacenterMigration move, PlanningPolicy policy) {
-        this.move = move;
-        this.pace = policy.pace();
+    RetirementPhase(DatacenterMigration migration, PlanningPolicy policy) {
+        this.migration = migration;
+        this.rates = policy.rates();
     }
 
     /**
@@ -32,85 +32,85 @@ final class RetirementPhase {
      *
      * @param retirementSteps the steps with which the provisioner or platform deletes the nodes
      */
-    List<StepDraft> steps(List<StepDraft> retire) {
-        Optional<KeyspaceMove> auth =
-                move.keyspaces().stream().filter(KeyspaceMove::isSystemAuth).findFirst();
+    List<StepDraft> createSteps(List<StepDraft> retirementSteps) {
+        Optional<KeyspaceMigration> systemAuth =
+                migration.keyspaces().stream().filter(KeyspaceMigration::isSystemAuth).findFirst();
         List<StepDraft> steps = new ArrayList<>();
-        auth.map(this::shrink).ifPresent(steps::add);
-        move.keyspaces().stream()
+        systemAuth.map(this::shrinkSystemAuth).ifPresent(steps::add);
+        migration.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())
-                .map(this::withdraw)
+                .map(this::withdrawKeyspace)
                 .forEach(steps::add);
-        steps.addAll(decommissions());
-        auth.map(this::withdrawLast).ifPresent(steps::add);
-        steps.addAll(retire);
+        steps.addAll(draftDecommissions());
+        systemAuth.map(this::withdrawSystemAuth).ifPresent(steps::add);
+        steps.addAll(retirementSteps);
         return steps;
     }
 
-    private StepDraft shrink(KeyspaceMove auth) {
-        Replication one = auth.spread().withReplicas(move.source(), 1);
-        return replication("shrink-", "Leave one replica of system_auth in " + move.source(), auth, one)
+    private StepDraft shrinkSystemAuth(KeyspaceMigration systemAuth) {
+        Replication singleReplica = systemAuth.expandedReplication().withReplicas(migration.source(), 1);
+        return draftReplicationChange("shrink-", "Leave one replica of system_auth in " + migration.source(), systemAuth, singleReplica)
                 .withReason("Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
                         + " decommission nodes below its replication factor; one replica satisfies both.");
     }
 
-    private StepDraft withdraw(KeyspaceMove keyspace) {
-        String title = "Remove " + move.source() + " from the replication of " + keyspace.name();
-        return replication("withdraw-", title, keyspace, keyspace.moved())
+    private StepDraft withdrawKeyspace(KeyspaceMigration keyspace) {
+        String title = "Remove " + migration.source() + " from the replication of " + keyspace.name();
+        return draftReplicationChange("withdraw-", title, keyspace, keyspace.finalReplication())
                 .withReason("A node that is still a replica must stream its data away before it leaves, to nodes that"
                         + " leave next. Without replicas each node leaves within seconds."
-                        + (move.comparedKeyspaces().contains(keyspace.name())
+                        + (migration.comparedKeyspaces().contains(keyspace.name())
                                 ? " Convoy first checks that no hint is left and that the last comparison still holds."
                                 : ""));
     }
 
-    private StepDraft withdrawLast(KeyspaceMove auth) {
-        return replication(
+    private StepDraft withdrawSystemAuth(KeyspaceMigration systemAuth) {
+        return draftReplicationChange(
                         "withdraw-",
-                        "Remove " + move.source() + " from the replication of system_auth",
-                        auth,
-                        auth.moved())
-                .withReason("Cassandra allows this now that no node of " + move.source() + " is active. Without this step"
+                        "Remove " + migration.source() + " from the replication of system_auth",
+                        systemAuth,
+                        systemAuth.finalReplication())
+                .withReason("Cassandra allows this now that no node of " + migration.source() + " is active. Without this step"
                         + " the role 'cassandra' could not log in, because its login reads at QUORUM over both"
                         + " datacenters.");
     }
 
-    private StepDraft replication(String verb, String title, KeyspaceMove keyspace, Replication replication) {
+    private StepDraft draftReplicationChange(String idPrefix, String title, KeyspaceMigration keyspace, Replication replication) {
         return StepDraft.of(
                         PHASE,
-                        verb + keyspace.name(),
+                        idPrefix + keyspace.name(),
                         title,
                         new SetReplication(keyspace.name(), replication),
-                        pace.schemaChange())
-                .notUndone(GONE);
+                        rates.schemaChange())
+                .notUndone(NO_UNDO_NOTE);
     }
 
-    private List<StepDraft> decommissions() {
-        List<String> addresses = move.sourceNodes().stream()
+    private List<StepDraft> draftDecommissions() {
+        List<String> addresses = migration.sourceNodes().stream()
                 .map(PlannedNode::address)
                 .flatMap(Optional::stream)
                 .toList();
         List<StepDraft> steps = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
-            steps.add(decommission(addresses.get(i), i == addresses.size() - 1));
+            steps.add(draftDecommission(addresses.get(i), i == addresses.size() - 1));
         }
         return steps;
     }
 
-    private StepDraft decommission(String address, boolean last) {
-        String why = last
+    private StepDraft draftDecommission(String address, boolean isLast) {
+        String rationale = isLast
                 ? "The last node leaves with --force: it holds the last replica of system_auth here, whose data also"
                         + " exists in "
-                        + move.targetName() + "."
+                        + migration.targetName() + "."
                 : "One node at a time, so that the ring agrees on each before the next. A node that is down is removed"
                         + " by its host id instead.";
         return StepDraft.of(
                         PHASE,
                         "decommission-" + address,
                         "Decommission " + address,
-                        new DecommissionNode(address, move.source(), last),
-                        pace.nodeLeave())
-                .withReason(why)
-                .notUndone(GONE);
+                        new DecommissionNode(address, migration.source(), isLast),
+                        rates.nodeLeave())
+                .withReason(rationale)
+                .notUndone(NO_UNDO_NOTE);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.cassandra.preflight.KeyspaceMove;
+import io.convoy.cassandra.preflight.KeyspaceMigration;
 import io.convoy.cassandra.preflight.OperatorReplication;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.ring.Topology;
@@ -25,16 +25,16 @@ import java.util.List;
  */
 final class SafetyPhase {
 
-    static final Duration LOOK = Duration.ofSeconds(10);
+    static final Duration CHECK_DURATION = Duration.ofSeconds(10);
 
-    private static final String PREFLIGHT = "preflight";
-    private static final String SAFETY = "safety";
+    private static final String PREFLIGHT_PHASE = "preflight";
+    private static final String SAFETY_PHASE = "safety";
 
-    private final DatacenterMigration move;
+    private final DatacenterMigration migration;
     private final PlanningPolicy policy;
 
-    SafetyPhase(DatacenterMigration move, PlanningPolicy policy) {
-        this.move = move;
+    SafetyPhase(DatacenterMigration migration, PlanningPolicy policy) {
+        this.migration = migration;
         this.policy = policy;
     }
 
@@ -43,100 +43,100 @@ final class SafetyPhase {
      *
      * @param preparationSteps the steps of the platform that runs the nodes; they follow the preflight check
      */
-    List<StepDraft> steps(List<StepDraft> prepare) {
+    List<StepDraft> draftSteps(List<StepDraft> preparationSteps) {
         List<StepDraft> steps = new ArrayList<>();
-        if (hasReaper(move)) {
-            steps.add(pauseRepairs());
+        if (hasReaper(migration)) {
+            steps.add(draftPauseRepairs());
         }
-        steps.add(preflight());
-        steps.addAll(prepare);
-        if (move.sourceSettings().requiresLogin()) {
-            steps.add(superuser());
+        steps.add(draftPreflight());
+        steps.addAll(preparationSteps);
+        if (migration.sourceSettings().requiresLogin()) {
+            steps.add(draftCreateSuperuser());
         }
-        if (move.observed().filter(Topology::wholeFiles).isPresent()) {
-            move.together().stream().map(this::checkFiles).forEach(steps::add);
+        if (migration.observedTopology().filter(Topology::streamsEntireSstables).isPresent()) {
+            migration.allMigrationsOfPlan().stream().map(this::draftFileCheck).forEach(steps::add);
         }
-        for (KeyspaceMove keyspace : move.keyspaces()) {
-            if (!keyspace.placementKept()) {
-                steps.add(repairBefore(keyspace));
+        for (KeyspaceMigration keyspace : migration.keyspaces()) {
+            if (!keyspace.placementUnchanged()) {
+                steps.add(draftRepairBeforeChange(keyspace));
             }
-            if (keyspace.isSystemAuth() || !keyspace.isSettled()) {
-                steps.add(settle(keyspace));
+            if (keyspace.isSystemAuth() || !keyspace.isAlreadyPrepared()) {
+                steps.add(draftPerDatacenterReplication(keyspace));
             }
-            if (!keyspace.placementKept()) {
-                steps.add(repair(keyspace));
+            if (!keyspace.placementUnchanged()) {
+                steps.add(draftRepairAfterChange(keyspace));
             }
         }
         return steps;
     }
 
-    static boolean hasReaper(DatacenterMigration move) {
-        return move.cluster().access().flatMap(Access::reaper).isPresent();
+    static boolean hasReaper(DatacenterMigration migration) {
+        return migration.cluster().access().flatMap(Access::reaper).isPresent();
     }
 
-    private StepDraft pauseRepairs() {
-        return StepDraft.of(PREFLIGHT, "pause-repairs", "Pause Reaper", new PauseRepairs(), LOOK)
+    private StepDraft draftPauseRepairs() {
+        return StepDraft.of(PREFLIGHT_PHASE, "pause-repairs", "Pause Reaper", new PauseRepairs(), CHECK_DURATION)
                 .withTimeLimit(Duration.ofDays(1))
                 .withReason("A repair keeps a node from rebuilding and slows the copies down, and one of a keyspace whose"
                         + " replicas are being copied sends the same data twice.")
-                .undoneBy(new ResumeRepairs(move.source()), "Reaper repairs " + move.source() + " as before.");
+                .undoneBy(new ResumeRepairs(migration.source()), "Reaper repairs " + migration.source() + " as before.");
     }
 
-    private StepDraft preflight() {
+    private StepDraft draftPreflight() {
         return StepDraft.of(
-                        PREFLIGHT,
+                        PREFLIGHT_PHASE,
                         "preflight",
                         "Check for blockers",
-                        new Preflight(move.source(), move.targetName()),
-                        LOOK)
+                        new Preflight(migration.source(), migration.targetName()),
+                        CHECK_DURATION)
                 .withReason("Since the review a node may have gone down, a repair may have started or schema versions may"
                         + " differ. Each of these would break a later step at a worse time.")
                 .notUndone("This step changes nothing.");
     }
 
-    private StepDraft superuser() {
+    private StepDraft draftCreateSuperuser() {
         String role = policy.superuser();
         StepDraft draft = StepDraft.of(
-                        SAFETY,
+                        SAFETY_PHASE,
                         "superuser-" + role,
                         "Create the superuser " + role,
                         new EnsureSuperuser(role, policy.password()),
-                        policy.pace().schemaChange())
+                        policy.rates().schemaChange())
                 .withReason("The role 'cassandra' logs in with a read at QUORUM over all datacenters, so it is locked out"
                         + " as soon as one of them is gone. Any other superuser logs in at LOCAL_ONE or"
                         + " LOCAL_QUORUM.");
-        return roleIsThere(role)
+        return isExistingSuperuser(role)
                 ? draft.notUndone("The role existed before this plan.")
                 : draft.undoneBy(new DropSuperuser(role), "The role is dropped again.");
     }
 
-    private boolean roleIsThere(String role) {
-        return move.observed().filter(seen -> seen.superusers().contains(role)).isPresent();
+    private boolean isExistingSuperuser(String role) {
+        return migration.observedTopology().filter(topology -> topology.superusers().contains(role)).isPresent();
     }
 
-    private StepDraft settle(KeyspaceMove keyspace) {
+    private StepDraft draftPerDatacenterReplication(KeyspaceMigration keyspace) {
         StepDraft draft = StepDraft.of(
-                        SAFETY,
+                        SAFETY_PHASE,
                         "settle-" + keyspace.name(),
                         "Set the replicas of " + keyspace.name() + " per datacenter",
-                        new SetReplication(keyspace.name(), keyspace.settled()),
-                        policy.pace().schemaChange())
-                .withReason(whySettled(keyspace));
-        if (keyspace.placementKept()) {
+                        new SetReplication(keyspace.name(), keyspace.preparedReplication()),
+                        policy.rates().schemaChange())
+                .withReason(explainReplicationChange(keyspace));
+        if (keyspace.placementUnchanged()) {
             return draft.undoneBy(
-                    new SetReplication(keyspace.name(), keyspace.found()),
-                    "Back to " + keyspace.found() + ", once the new nodes have left. Every row is where it was.");
+                    new SetReplication(keyspace.name(), keyspace.currentReplication()),
+                    "Back to " + keyspace.currentReplication() + ", once the new nodes have left. Every row is where it was.");
         }
         if (keyspace.isSystemAuth()) {
             return draft.undoneBy(
-                    new SetReplication(keyspace.name(), keyspace.settled()),
-                    "Removes the new datacenter once its nodes have left; " + stays(keyspace));
+                    new SetReplication(keyspace.name(), keyspace.preparedReplication()),
+                    "Removes the new datacenter once its nodes have left; " + explainWhyReplicationStays(keyspace));
         }
-        return draft.notUndone("It" + stays(keyspace).substring(2));
+        return draft.notUndone("It" + explainWhyReplicationStays(keyspace).substring(2));
     }
 
-    private String whySettled(KeyspaceMove keyspace) {
-        if (OperatorReplication.decides(keyspace.name(), move)) {
+    private String explainReplicationChange(KeyspaceMigration keyspace) {
+        if (OperatorReplication.isManagedByOperator(keyspace.name(), migration)) {
             return "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new"
                     + " cluster is there, without a repair. Changed and repaired now, no read ever meets an empty"
                     + " replica.";
@@ -151,57 +151,57 @@ final class SafetyPhase {
                 + " that it does not have, and reads would miss them.";
     }
 
-    private StepDraft checkFiles(DatacenterMigration each) {
-        String source = each.source();
+    private StepDraft draftFileCheck(DatacenterMigration datacenterMigration) {
+        String source = datacenterMigration.source();
         return StepDraft.of(
-                        SAFETY,
+                        SAFETY_PHASE,
                         "check-files-" + source,
                         "Check the files of " + source + " for damage",
                         new CheckFiles(
                                 source,
-                                each.keyspaces().stream()
-                                        .map(KeyspaceMove::name)
+                                datacenterMigration.keyspaces().stream()
+                                        .map(KeyspaceMigration::name)
                                         .toList()),
-                        policy.pace().fileCheck(each))
+                        policy.rates().estimateFileCheck(datacenterMigration))
                 .withReason("The nodes copy whole files without looking into them (stream_entire_sstables), so that what a"
-                        + " disk has damaged would be damaged in " + each.targetName()
+                        + " disk has damaged would be damaged in " + datacenterMigration.targetName()
                         + " as well (CASSANDRA-21694). To go without this check, switch that off in their"
                         + " cassandra.yaml, restart them one by one, and plan again.")
                 .notUndone("This step changes nothing.");
     }
 
-    private static String stays(KeyspaceMove keyspace) {
-        return "it stays on " + keyspace.settled() + ", because going back to " + keyspace.found()
+    private static String explainWhyReplicationStays(KeyspaceMigration keyspace) {
+        return "it stays on " + keyspace.preparedReplication() + ", because going back to " + keyspace.currentReplication()
                 + " would move replicas to nodes that lack rows.";
     }
 
-    private Duration repairDuration(KeyspaceMove keyspace) {
+    private Duration estimateRepairDuration(KeyspaceMigration keyspace) {
         return keyspace.isSystem()
-                ? policy.pace().smallRepair()
-                : policy.pace().comparison(move).multipliedBy(2);
+                ? policy.rates().estimateSmallRepair()
+                : policy.rates().estimateComparison(migration).multipliedBy(2);
     }
 
-    private StepDraft repairBefore(KeyspaceMove keyspace) {
+    private StepDraft draftRepairBeforeChange(KeyspaceMigration keyspace) {
         return StepDraft.of(
-                        SAFETY,
+                        SAFETY_PHASE,
                         "repair-first-" + keyspace.name(),
                         "Repair " + keyspace.name() + " on its present replicas",
-                        new RepairKeyspace(keyspace.name(), move.presentDatacenters()),
-                        repairDuration(keyspace))
+                        new RepairKeyspace(keyspace.name(), migration.existingDatacenters()),
+                        estimateRepairDuration(keyspace))
                 .withReason(
                         "The next step may keep only one of a row's replicas. A write that this replica missed would be on no replica afterwards, and no later repair would find it.")
                 .notUndone("A repair only adds missing data to replicas.");
     }
 
-    private StepDraft repair(KeyspaceMove keyspace) {
+    private StepDraft draftRepairAfterChange(KeyspaceMigration keyspace) {
         return StepDraft.of(
-                        SAFETY,
+                        SAFETY_PHASE,
                         "settle-repair-" + keyspace.name(),
                         "Repair " + keyspace.name() + " on its new replicas",
-                        new RepairKeyspace(keyspace.name(), move.presentDatacenters()),
-                        repairDuration(keyspace))
+                        new RepairKeyspace(keyspace.name(), migration.existingDatacenters()),
+                        estimateRepairDuration(keyspace))
                 .withReason(
-                        OperatorReplication.decides(keyspace.name(), move)
+                        OperatorReplication.isManagedByOperator(keyspace.name(), migration)
                                 ? "Until then its new replicas are empty, and logins may fail."
                                 : "Because of this cluster's racks, NetworkTopologyStrategy chooses other nodes than"
                                         + " SimpleStrategy did; until they are repaired, reads may miss rows.")

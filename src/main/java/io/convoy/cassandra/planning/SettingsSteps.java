@@ -14,18 +14,18 @@ import java.util.List;
  */
 final class SettingsSteps {
 
-    private static final String READ_ONLY = "This step changes nothing.";
+    private static final String READ_ONLY_NOTE = "This step changes nothing.";
 
     private SettingsSteps() {}
 
     /**
      * Returns the checks that run directly after the new nodes have joined, before any keyspace is replicated to them.
      */
-    static List<StepDraft> afterJoin(DatacenterMigration move) {
-        String target = move.targetName();
-        StepDraft settings = move.sourceSettings().requiresLogin()
-                ? verify(
-                                move,
+    static List<StepDraft> draftChecksAfterJoin(DatacenterMigration migration) {
+        String target = migration.targetName();
+        StepDraft settingsCheck = migration.sourceSettings().requiresLogin()
+                ? draftVerification(
+                                migration,
                                 ProvisionPhase.PHASE,
                                 "verify-login-",
                                 "Check that the nodes of " + target + " ask for a login",
@@ -34,59 +34,59 @@ final class SettingsSteps {
                                 "A node without authentication lets any client read all tables through it, and it must not"
                                         + " receive the password hashes in system_auth. Secured nodes admit no login yet; their other"
                                         + " settings are compared when they have the roles.")
-                        .notUndone(READ_ONLY)
-                : verifyAll(move, ProvisionPhase.PHASE);
-        StepDraft ownership = StepDraft.of(
+                        .notUndone(READ_ONLY_NOTE)
+                : draftFullVerification(migration, ProvisionPhase.PHASE);
+        StepDraft ownershipCheck = StepDraft.of(
                         ProvisionPhase.PHASE,
                         "check-ownership-" + target,
                         "Check that the nodes of " + target + " own balanced shares",
-                        new CheckOwnership(target, new TargetSettings(move).replicas()),
-                        SafetyPhase.LOOK)
+                        new CheckOwnership(target, new TargetSettings(migration).replicationFactor()),
+                        SafetyPhase.CHECK_DURATION)
                 .withReason("A node's tokens cannot be changed once it has data. With few random tokens, the fullest node"
                         + " stores a multiple of the average.")
-                .notUndone(READ_ONLY);
-        return List.of(settings, ownership);
+                .notUndone(READ_ONLY_NOTE);
+        return List.of(settingsCheck, ownershipCheck);
     }
 
     /**
      * Returns the checks that run once the new nodes accept logins, before any keyspace other than system_auth is
      * replicated to them.
      */
-    static List<StepDraft> afterRoles(DatacenterMigration move, String phase) {
-        return move.sourceSettings().requiresLogin() ? List.of(verifyAll(move, phase)) : List.of();
+    static List<StepDraft> draftChecksAfterRoles(DatacenterMigration migration, String phase) {
+        return migration.sourceSettings().requiresLogin() ? List.of(draftFullVerification(migration, phase)) : List.of();
     }
 
-    private static StepDraft verifyAll(DatacenterMigration move, String phase) {
-        return verify(
-                        move,
+    private static StepDraft draftFullVerification(DatacenterMigration migration, String phase) {
+        return draftVerification(
+                        migration,
                         phase,
                         "verify-settings-",
-                        "Compare the settings of " + move.targetName() + " with " + move.source(),
+                        "Compare the settings of " + migration.targetName() + " with " + migration.source(),
                         false)
                 .withReason("An order is only a request. A node with another authorizer, encryption, size limit or feature"
                         + " switch would open access, refuse requests or lose writes, so it must not get data.")
-                .notUndone(READ_ONLY);
+                .notUndone(READ_ONLY_NOTE);
     }
 
-    private static StepDraft verify(
-            DatacenterMigration move, String phase, String verb, String title, boolean beforeRoles) {
-        TargetSettings settings = new TargetSettings(move);
-        String target = move.targetName();
+    private static StepDraft draftVerification(
+            DatacenterMigration migration, String phase, String stepIdPrefix, String title, boolean beforeRoles) {
+        TargetSettings settings = new TargetSettings(migration);
+        String target = migration.targetName();
         return StepDraft.of(
                 phase,
-                verb + target,
+                stepIdPrefix + target,
                 title,
-                new VerifySettings(target, move.source(), settings.planned(), settings.chosen(), beforeRoles),
-                SafetyPhase.LOOK);
+                new VerifySettings(target, migration.source(), settings.plannedSettings(), settings.chosenSettings(), beforeRoles),
+                SafetyPhase.CHECK_DURATION);
     }
 
-    static StepDraft checkSeeds() {
+    static StepDraft draftSeedCheck() {
         return StepDraft.of(
                         "aftercare",
                         "check-seeds",
                         "Check the seeds and auto_bootstrap of all nodes",
                         new CheckSeeds(),
-                        SafetyPhase.LOOK)
+                        SafetyPhase.CHECK_DURATION)
                 .withReason(
                         "If no seed is left in the ring, no node starts after a stop of all nodes. A node that is added later"
                                 + " from a template with auto_bootstrap: false joins empty and serves reads.")

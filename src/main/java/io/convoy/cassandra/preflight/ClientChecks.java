@@ -1,7 +1,7 @@
 package io.convoy.cassandra.preflight;
 
-import io.convoy.cassandra.model.ClientHabits;
-import io.convoy.cassandra.model.CrossingLevel;
+import io.convoy.cassandra.model.ClientConsistencyUsage;
+import io.convoy.cassandra.model.CrossDatacenterLevel;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.plan.model.Finding;
 import java.util.Arrays;
@@ -20,25 +20,25 @@ import java.util.stream.Stream;
 public final class ClientChecks {
 
     static final List<PreflightCheck> ALL = List.of(
-            ClientChecks::notKnown,
-            (move, topology) -> crossing(topology.habits(), move.source()),
-            ClientChecks::earlierLevels,
-            ClientChecks::transactions,
-            ClientList::describe);
+            ClientChecks::noteUnknownConsistencyLevels,
+            (migration, topology) -> checkCrossDatacenterLevels(topology.clientUsage(), migration.source()),
+            ClientChecks::checkLevelsUsedEarlier,
+            ClientChecks::checkTransactions,
+            ClientDriverChecks::describeClients);
 
-    private static final int NODES_NAMED = 5;
+    private static final int MAX_NODES_LISTED = 5;
 
     private ClientChecks() {}
 
-    private static Stream<Finding> notKnown(DatacenterMigration move, Topology topology) {
-        if (topology.habits().isKnown()) {
+    private static Stream<Finding> noteUnknownConsistencyLevels(DatacenterMigration migration, Topology topology) {
+        if (topology.clientUsage().isKnown()) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.note(
                 "clients",
                 "Their consistency levels are not known yet: Convoy has counted their requests only once.",
                 "To see them, plan again in a minute. The run itself counts twice before a keyspace gets a replica in "
-                        + move.targetName() + ", and stops if it finds a risk."));
+                        + migration.targetName() + ", and stops if it finds a risk."));
     }
 
     /**
@@ -47,17 +47,17 @@ public final class ClientChecks {
      *
      * @param localDatacenter the datacenter that the clients belong to
      */
-    public static Stream<Finding> crossing(ClientHabits habits, String local) {
-        return Arrays.stream(CrossingLevel.values())
-                .filter(level -> !habits.perMinute(level).isEmpty())
-                .map(level -> crossing(level, habits.perMinute(level), local));
+    public static Stream<Finding> checkCrossDatacenterLevels(ClientConsistencyUsage clientUsage, String localDatacenter) {
+        return Arrays.stream(CrossDatacenterLevel.values())
+                .filter(level -> !clientUsage.requestsPerMinute(level).isEmpty())
+                .map(level -> describeCrossDatacenterLevel(level, clientUsage.requestsPerMinute(level), localDatacenter));
     }
 
-    private static Finding crossing(CrossingLevel level, Map<String, Long> nodes, String local) {
-        String message = "They use " + level + " (" + (isBlocker(level) ? counted(nodes) : named(nodes)) + "), "
-                + harm(level) + ".";
-        String remedy = "Set these clients to " + instead(level)
-                + ", with " + local
+    private static Finding describeCrossDatacenterLevel(CrossDatacenterLevel level, Map<String, Long> requestsPerMinuteByNode, String localDatacenter) {
+        String message = "They use " + level + " (" + (isBlocker(level) ? listNodesWithRates(requestsPerMinuteByNode) : listNodes(requestsPerMinuteByNode)) + "), "
+                + describeRisk(level) + ".";
+        String remedy = "Set these clients to " + suggestLocalLevel(level)
+                + ", with " + localDatacenter
                 + " as their local datacenter. Plan again a minute after the last of them has changed.";
         return isBlocker(level)
                 ? PreflightCheck.blocker("clients", message, remedy)
@@ -68,27 +68,27 @@ public final class ClientChecks {
      * Warns of blocking levels that were used since a node started but appear in no recent sample. Two samples can miss
      * a periodic job. The cumulative counters catch it, but they also include clients that have since been corrected.
      */
-    private static Stream<Finding> earlierLevels(DatacenterMigration move, Topology topology) {
-        ClientHabits habits = topology.habits();
-        return Arrays.stream(CrossingLevel.values())
+    private static Stream<Finding> checkLevelsUsedEarlier(DatacenterMigration migration, Topology topology) {
+        ClientConsistencyUsage clientUsage = topology.clientUsage();
+        return Arrays.stream(CrossDatacenterLevel.values())
                 .filter(level -> isBlocker(level)
-                        && habits.wasUsed(level)
-                        && habits.perMinute(level).isEmpty())
+                        && clientUsage.wasUsed(level)
+                        && clientUsage.requestsPerMinute(level).isEmpty())
                 .map(level -> PreflightCheck.warning(
                         "earlier clients",
-                        "Since a node was started, a client has used " + level + ", " + harm(level)
+                        "Since a node was started, a client has used " + level + ", " + describeRisk(level)
                                 + ". No recent sample shows it.",
-                        "If it is a periodic job, set it to " + instead(level) + " before the run."));
+                        "If it is a periodic job, set it to " + suggestLocalLevel(level) + " before the run."));
     }
 
-    private static boolean isBlocker(CrossingLevel level) {
+    private static boolean isBlocker(CrossDatacenterLevel level) {
         return switch (level) {
             case QUORUM, SERIAL, ALL -> true;
             case EACH_QUORUM, ONE, TWO, THREE -> false;
         };
     }
 
-    private static String harm(CrossingLevel level) {
+    private static String describeRisk(CrossDatacenterLevel level) {
         return switch (level) {
             case QUORUM ->
                 "which counts the replicas of all datacenters: rows seem to be missing while new replicas are still"
@@ -102,7 +102,7 @@ public final class ClientChecks {
         };
     }
 
-    private static String instead(CrossingLevel level) {
+    private static String suggestLocalLevel(CrossDatacenterLevel level) {
         return switch (level) {
             case ONE -> "LOCAL_ONE";
             case SERIAL -> "LOCAL_SERIAL";
@@ -110,52 +110,52 @@ public final class ClientChecks {
         };
     }
 
-    private static Stream<Finding> transactions(DatacenterMigration move, Topology topology) {
-        return topology.habits().transactionKeyspaces().stream().map(keyspace -> transactions(move, keyspace));
+    private static Stream<Finding> checkTransactions(DatacenterMigration migration, Topology topology) {
+        return topology.clientUsage().transactionKeyspaces().stream().map(keyspace -> describeTransactionRisk(migration, keyspace));
     }
 
-    private static Finding transactions(DatacenterMigration move, String keyspace) {
+    private static Finding describeTransactionRisk(DatacenterMigration migration, String keyspace) {
         String waiver = "transactions:" + keyspace;
         String message = "Clients have used lightweight transactions in "
-                + (keyspace.equals(ClientHabits.UNKNOWN_KEYSPACE)
+                + (keyspace.equals(ClientConsistencyUsage.UNKNOWN_KEYSPACE)
                         ? "a keyspace that no replica remembers"
                         : "the keyspace " + keyspace)
                 + " since a node was started. At LOCAL_SERIAL each datacenter decides these on its own: with one IF NOT EXISTS in each,"
                 + " both may succeed.";
-        if (move.isWaived(waiver)) {
+        if (migration.isWaived(waiver)) {
             return PreflightCheck.note(
                     "clients",
                     message + " The inventory waives " + waiver + ", so they cause no downtime.",
                     "Make sure that they never run in both datacenters at the same time.");
         }
-        String remedy = move.replaces()
+        String remedy = migration.replacesSource()
                 ? "Prepare for a downtime: the plan moves all clients at once. They stop, Convoy checks that none is left on "
-                        + move.source() + ", and then they start on " + move.targetName()
+                        + migration.source() + ", and then they start on " + migration.targetName()
                         + ". If these transactions never run in both datacenters at the same time, like a schema tool's lock, add "
                         + waiver
                         + " to target.waivers instead."
-                : "Keep all clients that use them in " + move.source() + ".";
+                : "Keep all clients that use them in " + migration.source() + ".";
         return PreflightCheck.warning("clients", message, remedy);
     }
 
-    private static String counted(Map<String, Long> nodes) {
-        return named(nodes, node -> node.getKey() + ": " + rounded(node.getValue()) + " requests a minute");
+    private static String listNodesWithRates(Map<String, Long> requestsPerMinuteByNode) {
+        return listNodes(requestsPerMinuteByNode, node -> node.getKey() + ": " + describeOrderOfMagnitude(node.getValue()) + " requests a minute");
     }
 
-    private static String named(Map<String, Long> nodes) {
-        return named(nodes, Map.Entry::getKey);
+    private static String listNodes(Map<String, Long> requestsPerMinuteByNode) {
+        return listNodes(requestsPerMinuteByNode, Map.Entry::getKey);
     }
 
-    private static String named(Map<String, Long> nodes, Function<Map.Entry<String, Long>, String> words) {
-        String named = nodes.entrySet().stream().limit(NODES_NAMED).map(words).collect(Collectors.joining(", "));
-        return nodes.size() <= NODES_NAMED ? named : named + ", and " + (nodes.size() - NODES_NAMED) + " more nodes";
+    private static String listNodes(Map<String, Long> requestsPerMinuteByNode, Function<Map.Entry<String, Long>, String> formatter) {
+        String listedNodes = requestsPerMinuteByNode.entrySet().stream().limit(MAX_NODES_LISTED).map(formatter).collect(Collectors.joining(", "));
+        return requestsPerMinuteByNode.size() <= MAX_NODES_LISTED ? listedNodes : listedNodes + ", and " + (requestsPerMinuteByNode.size() - MAX_NODES_LISTED) + " more nodes";
     }
 
-    private static String rounded(long count) {
-        long power = 1;
-        while (power <= count / 10) {
-            power *= 10;
+    private static String describeOrderOfMagnitude(long count) {
+        long powerOfTen = 1;
+        while (powerOfTen <= count / 10) {
+            powerOfTen *= 10;
         }
-        return "at least " + power;
+        return "at least " + powerOfTen;
     }
 }

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.AddressOrder;
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.inventory.model.CassandraCluster;
@@ -36,41 +36,41 @@ import java.util.stream.Stream;
  */
 public record DatacenterMigration(
         CassandraCluster cluster,
-        TargetDatacenter planned,
+        TargetDatacenter targetDatacenter,
         String source,
-        Optional<Topology> observed,
-        Optional<String> unseen,
-        Optional<Set<String>> only) {
+        Optional<Topology> observedTopology,
+        Optional<String> observationFailure,
+        Optional<Set<String>> keyspaceFilter) {
 
     public static final String STRATEGY = "cassandra-add-datacenter";
 
     public DatacenterMigration {
-        observed = observed.map(DatacenterMigration::sorted);
+        observedTopology = observedTopology.map(DatacenterMigration::sortTopology);
     }
 
     /** Returns the same migration based on another state of the ring. */
-    public DatacenterMigration in(Optional<Topology> ring) {
-        return new DatacenterMigration(cluster, planned, source, ring, unseen, only);
+    public DatacenterMigration withTopology(Optional<Topology> topology) {
+        return new DatacenterMigration(cluster, targetDatacenter, source, topology, observationFailure, keyspaceFilter);
     }
 
     public Datacenter target() {
-        return planned.datacenter();
+        return targetDatacenter.datacenter();
     }
 
     public String targetName() {
         return target().name();
     }
 
-    public boolean replaces() {
-        return planned.replaces().isPresent();
+    public boolean replacesSource() {
+        return targetDatacenter.replaces().isPresent();
     }
 
     /** Returns the inventory's preferences for a keyspace ({@code target.keyspaces}), if it has any. */
-    public Optional<KeyspaceOptions> wish(String keyspace) {
-        return wishes().stream().filter(wish -> wish.name().equals(keyspace)).findFirst();
+    public Optional<KeyspaceOptions> findKeyspacePreferences(String keyspace) {
+        return keyspacePreferences().stream().filter(preferences -> preferences.name().equals(keyspace)).findFirst();
     }
 
-    public List<KeyspaceOptions> wishes() {
+    public List<KeyspaceOptions> keyspacePreferences() {
         return cluster.target().map(MigrationTarget::keyspaces).orElse(List.of());
     }
 
@@ -79,23 +79,23 @@ public record DatacenterMigration(
      * keyspaces and those that the inventory marks as {@code first}; the second holds the rest. If none is marked,
      * there is one batch.
      */
-    public List<DatacenterMigration> batches() {
-        Map<Boolean, Set<String>> names = keyspaces().stream()
-                .collect(Collectors.partitioningBy(this::isFirst, Collectors.mapping(KeyspaceMove::name, toSet())));
-        Set<String> first = names.getOrDefault(true, Set.of());
-        Set<String> others = names.getOrDefault(false, Set.of());
-        return wishes().stream().noneMatch(KeyspaceOptions::first) || others.isEmpty()
+    public List<DatacenterMigration> splitIntoBatches() {
+        Map<Boolean, Set<String>> namesByFirstBatch = keyspaces().stream()
+                .collect(Collectors.partitioningBy(this::isInFirstBatch, Collectors.mapping(KeyspaceMigration::name, toSet())));
+        Set<String> firstBatch = namesByFirstBatch.getOrDefault(true, Set.of());
+        Set<String> secondBatch = namesByFirstBatch.getOrDefault(false, Set.of());
+        return keyspacePreferences().stream().noneMatch(KeyspaceOptions::first) || secondBatch.isEmpty()
                 ? List.of(this)
-                : List.of(only(first), only(others));
+                : List.of(restrictToKeyspaces(firstBatch), restrictToKeyspaces(secondBatch));
     }
 
-    private boolean isFirst(KeyspaceMove keyspace) {
+    private boolean isInFirstBatch(KeyspaceMigration keyspace) {
         return keyspace.isSystem()
-                || wish(keyspace.name()).filter(KeyspaceOptions::first).isPresent();
+                || findKeyspacePreferences(keyspace.name()).filter(KeyspaceOptions::first).isPresent();
     }
 
-    private DatacenterMigration only(Set<String> keyspaces) {
-        return new DatacenterMigration(cluster, planned, source, observed, unseen, Optional.of(keyspaces));
+    private DatacenterMigration restrictToKeyspaces(Set<String> keyspaces) {
+        return new DatacenterMigration(cluster, targetDatacenter, source, observedTopology, observationFailure, Optional.of(keyspaces));
     }
 
     /** Returns the number of bytes that each source node may stream per second, if the inventory sets a limit. */
@@ -104,7 +104,7 @@ public record DatacenterMigration(
     }
 
     /** Returns whether k8ssandra-operator manages the new datacenter. */
-    public boolean isOperated() {
+    public boolean isOperatorManaged() {
         return cluster.movesToKubernetes();
     }
 
@@ -113,8 +113,8 @@ public record DatacenterMigration(
      * such transactions independently, so all clients must then switch at once.
      */
     public boolean hasTransactions() {
-        return observed.stream()
-                .flatMap(topology -> topology.habits().transactionKeyspaces().stream())
+        return observedTopology.stream()
+                .flatMap(topology -> topology.clientUsage().transactionKeyspaces().stream())
                 .anyMatch(keyspace -> !isWaived("transactions:" + keyspace));
     }
 
@@ -129,14 +129,14 @@ public record DatacenterMigration(
      * Returns how long a datacenter must receive no client requests before it is retired, if the inventory sets that
      * period.
      */
-    public Optional<Duration> clientsQuiet() {
+    public Optional<Duration> clientQuietPeriod() {
         return cluster.target().flatMap(target -> target.clients().quiet());
     }
 
     /**
      * Returns the ring members of one datacenter, sorted by rack. The list is empty if the cluster could not be read.
      */
-    public List<Member> members(String datacenter) {
+    public List<RingMember> membersIn(String datacenter) {
         return members()
                 .filter(member -> member.datacenter().equals(datacenter))
                 .toList();
@@ -144,45 +144,45 @@ public record DatacenterMigration(
 
     /** Returns the settings that most source nodes have. */
     public EffectiveSettings sourceSettings() {
-        return observed.map(topology -> topology.configuration().commonSettings(members(source)))
+        return observedTopology.map(topology -> topology.configuration().commonSettings(membersIn(source)))
                 .orElse(EffectiveSettings.UNKNOWN);
     }
 
     /** Returns whether the source nodes enforce {@code ACCESS TO DATACENTERS} for roles. */
-    public boolean hasDatacenterLimits() {
-        return sourceSettings().has("network_authorizer", "CassandraNetworkAuthorizer");
+    public boolean restrictsRolesByDatacenter() {
+        return sourceSettings().hasValue("network_authorizer", "CassandraNetworkAuthorizer");
     }
 
-    public Stream<Member> members() {
-        return observed.stream().flatMap(topology -> topology.members().stream());
+    public Stream<RingMember> members() {
+        return observedTopology.stream().flatMap(topology -> topology.members().stream());
     }
 
     /** Returns all datacenter migrations of the plan, including this one, based on the same ring as this one. */
-    public List<DatacenterMigration> together() {
+    public List<DatacenterMigration> allMigrationsOfPlan() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(each -> new DatacenterMigration(cluster, each, source(cluster, each), observed, unseen, only))
+                .map(datacenter -> new DatacenterMigration(cluster, datacenter, chooseSourceDatacenter(cluster, datacenter), observedTopology, observationFailure, keyspaceFilter))
                 .toList();
     }
 
-    static String source(CassandraCluster cluster, TargetDatacenter planned) {
-        return planned.replaces().orElseGet(() -> cluster.datacenters().get(0).name());
+    static String chooseSourceDatacenter(CassandraCluster cluster, TargetDatacenter targetDatacenter) {
+        return targetDatacenter.replaces().orElseGet(() -> cluster.datacenters().get(0).name());
     }
 
     /** Returns the names of the datacenters that the plan adds. */
     public List<String> newDatacenters() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(each -> each.datacenter().name())
+                .map(datacenter -> datacenter.datacenter().name())
                 .toList();
     }
 
     /** Returns the sorted names of the cluster's datacenters, excluding those that the plan adds. */
-    public List<String> presentDatacenters() {
-        Stream<String> seen = observed.isPresent()
-                ? members().map(Member::datacenter)
+    public List<String> existingDatacenters() {
+        Stream<String> datacenterNames = observedTopology.isPresent()
+                ? members().map(RingMember::datacenter)
                 : cluster.datacenters().stream().map(Datacenter::name);
-        return seen.filter(datacenter -> !newDatacenters().contains(datacenter))
+        return datacenterNames.filter(datacenter -> !newDatacenters().contains(datacenter))
                 .distinct()
                 .sorted()
                 .toList();
@@ -190,9 +190,9 @@ public record DatacenterMigration(
 
     /** Returns the sorted names of both the existing and the new datacenters. */
     public List<String> allDatacenters() {
-        TreeSet<String> all = new TreeSet<>(presentDatacenters());
-        all.addAll(newDatacenters());
-        return List.copyOf(all);
+        TreeSet<String> datacenters = new TreeSet<>(existingDatacenters());
+        datacenters.addAll(newDatacenters());
+        return List.copyOf(datacenters);
     }
 
     /**
@@ -200,37 +200,37 @@ public record DatacenterMigration(
      * if the cluster could not be read.
      */
     public List<PlannedNode> sourceNodes() {
-        if (observed.isEmpty()) {
+        if (observedTopology.isEmpty()) {
             return inventoryNodes(source).toList();
         }
-        Map<Optional<String>, PlannedNode> known = inventoryNodes(source)
+        Map<Optional<String>, PlannedNode> inventoryNodesByAddress = inventoryNodes(source)
                 .collect(Collectors.toMap(PlannedNode::address, node -> node, (first, other) -> first));
-        return members(source).stream()
-                .map(member -> named(member, Optional.ofNullable(known.get(Optional.of(member.address())))))
+        return membersIn(source).stream()
+                .map(member -> toPlannedNode(member, Optional.ofNullable(inventoryNodesByAddress.get(Optional.of(member.address())))))
                 .toList();
     }
 
     public List<PlannedNode> targetNodes() {
-        return nodes(target()).toList();
+        return listPlannedNodes(target()).toList();
     }
 
     /** Returns every keyspace that has a replica in the source datacenter, in migration order. */
-    public List<KeyspaceMove> keyspaces() {
-        return observed.stream()
+    public List<KeyspaceMigration> keyspaces() {
+        return observedTopology.stream()
                 .flatMap(topology -> topology.keyspaces().stream())
-                .filter(keyspace -> only.isEmpty() || only.get().contains(keyspace.name()))
-                .map(keyspace -> KeyspaceMove.of(keyspace, this))
-                .filter(keyspace -> keyspace.settled().replicasIn(source) > 0)
-                .sorted(KeyspaceMove.ORDER)
+                .filter(keyspace -> keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.name()))
+                .map(keyspace -> KeyspaceMigration.of(keyspace, this))
+                .filter(keyspace -> keyspace.preparedReplication().replicasIn(source) > 0)
+                .sorted(KeyspaceMigration.MIGRATION_ORDER)
                 .toList();
     }
 
     public List<String> keyspacesWithViews() {
-        Set<String> moved = keyspaces().stream().map(KeyspaceMove::name).collect(Collectors.toSet());
-        return observed.stream()
+        Set<String> migratedKeyspaces = keyspaces().stream().map(KeyspaceMigration::name).collect(Collectors.toSet());
+        return observedTopology.stream()
                 .flatMap(topology -> topology.keyspaces().stream())
                 .filter(keyspace ->
-                        moved.contains(keyspace.name()) && !keyspace.views().isEmpty())
+                        migratedKeyspaces.contains(keyspace.name()) && !keyspace.viewNames().isEmpty())
                 .map(Keyspace::name)
                 .toList();
     }
@@ -242,7 +242,7 @@ public record DatacenterMigration(
     public List<String> comparedKeyspaces() {
         return keyspaces().stream()
                 .filter(keyspace -> keyspace.isSystemAuth() || !keyspace.isSystem())
-                .map(KeyspaceMove::name)
+                .map(KeyspaceMigration::name)
                 .toList();
     }
 
@@ -250,68 +250,68 @@ public record DatacenterMigration(
      * Estimates the size of the source datacenter's data, rounded up to a power of two. The result is zero if neither
      * the ring nor the inventory gives a size.
      */
-    public ByteSize data() {
-        return new ByteSize(observed.isPresent() ? (long) (observedBytes() * share()) : inventoryBytes()).roundUpToPowerOfTwo();
+    public ByteSize estimateDataSize() {
+        return new ByteSize(observedTopology.isPresent() ? (long) (observedBytes() * includedDataFraction()) : inventoryBytes()).roundUpToPowerOfTwo();
     }
 
     /**
      * Returns the fraction of the source's data that lies in the keyspaces of this migration. It is based on keyspace
      * sizes, which may be known for only some nodes.
      */
-    private double share() {
-        Map<String, ByteSize> data = observed.map(Topology::data).orElse(Map.of());
-        double all = data.values().stream().mapToLong(ByteSize::bytes).sum();
-        double these = data.entrySet().stream()
-                .filter(keyspace -> only.isEmpty() || only.get().contains(keyspace.getKey()))
+    private double includedDataFraction() {
+        Map<String, ByteSize> sizeByKeyspace = observedTopology.map(Topology::sizeByKeyspace).orElse(Map.of());
+        double totalBytes = sizeByKeyspace.values().stream().mapToLong(ByteSize::bytes).sum();
+        double includedBytes = sizeByKeyspace.entrySet().stream()
+                .filter(keyspace -> keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.getKey()))
                 .mapToLong(keyspace -> keyspace.getValue().bytes())
                 .sum();
-        return all == 0 ? 1 : these / all;
+        return totalBytes == 0 ? 1 : includedBytes / totalBytes;
     }
 
-    private static Topology sorted(Topology seen) {
+    private static Topology sortTopology(Topology topology) {
         return new Topology(
-                seen.clusterName(),
-                seen.partitioner(),
-                seen.snitch(),
-                seen.members().stream().sorted(AddressOrder.BY_RACK).toList(),
-                seen.keyspaces().stream()
+                topology.clusterName(),
+                topology.partitioner(),
+                topology.snitch(),
+                topology.members().stream().sorted(AddressOrder.BY_RACK).toList(),
+                topology.keyspaces().stream()
                         .sorted(Comparator.comparing(Keyspace::name))
                         .toList(),
-                seen.schemaVersions(),
-                seen.superusers(),
-                seen.clients(),
-                seen.habits(),
-                seen.data(),
-                seen.streamLimit(),
-                seen.wholeFiles(),
-                seen.configuration());
+                topology.schemaVersions(),
+                topology.superusers(),
+                topology.clients(),
+                topology.clientUsage(),
+                topology.sizeByKeyspace(),
+                topology.streamLimit(),
+                topology.streamsEntireSstables(),
+                topology.configuration());
     }
 
     private long observedBytes() {
-        return members(source).stream()
+        return membersIn(source).stream()
                 .mapToLong(member -> member.load().bytes())
                 .sum();
     }
 
     private long inventoryBytes() {
-        long all = cluster.dataSize().map(ByteSize::bytes).orElse(0L);
-        return all / cluster.nodeCount() * sourceNodes().size();
+        long totalBytes = cluster.dataSize().map(ByteSize::bytes).orElse(0L);
+        return totalBytes / cluster.nodeCount() * sourceNodes().size();
     }
 
-    private static PlannedNode named(Member member, Optional<PlannedNode> known) {
+    private static PlannedNode toPlannedNode(RingMember member, Optional<PlannedNode> inventoryNode) {
         return new PlannedNode(
-                known.map(PlannedNode::name).orElse(member.address()),
+                inventoryNode.map(PlannedNode::name).orElse(member.address()),
                 member.rack(),
                 Optional.of(member.address()),
-                known.flatMap(PlannedNode::nodeSize),
+                inventoryNode.flatMap(PlannedNode::nodeSize),
                 Optional.empty());
     }
 
     private Stream<PlannedNode> inventoryNodes(String datacenter) {
-        return cluster.findDatacenter(datacenter).stream().flatMap(this::nodes);
+        return cluster.findDatacenter(datacenter).stream().flatMap(this::listPlannedNodes);
     }
 
-    private Stream<PlannedNode> nodes(Datacenter datacenter) {
+    private Stream<PlannedNode> listPlannedNodes(Datacenter datacenter) {
         return datacenter.nodes(cluster.name()).stream()
                 .map(PlannedNode::of)
                 .sorted(Comparator.comparing(PlannedNode::rack, AddressOrder.BY_NUMBER)

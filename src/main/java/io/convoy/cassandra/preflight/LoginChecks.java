@@ -14,18 +14,18 @@ final class LoginChecks {
 
     private LoginChecks() {}
 
-    static List<PreflightCheck> all(PlanningPolicy policy) {
-        return List.of((move, topology) -> move.sourceSettings().requiresLogin()
+    static List<PreflightCheck> createChecks(PlanningPolicy policy) {
+        return List.of((migration, topology) -> migration.sourceSettings().requiresLogin()
                 ? Stream.of(
-                                ownPassword(topology, policy),
-                                onlyTheDefault(topology, policy),
-                                superusersConnected(topology, policy),
-                                limitedRoles(move, topology))
+                                checkConvoyPassword(topology, policy),
+                                checkNonDefaultSuperuser(topology, policy),
+                                checkConnectedSuperusers(topology, policy),
+                                checkDatacenterRestrictedRoles(migration, topology))
                         .flatMap(findings -> findings)
-                : Stream.of(noAuthentication()));
+                : Stream.of(warnOfNoAuthentication()));
     }
 
-    private static Finding noAuthentication() {
+    private static Finding warnOfNoAuthentication() {
         return PreflightCheck.warning(
                 "authentication",
                 "The cluster has none (AllowAllAuthenticator), so Cassandra treats every client as a superuser and the guardrails"
@@ -34,8 +34,8 @@ final class LoginChecks {
                 "Have every job that drops or truncates tables ask Convoy for a permit, or stop these jobs during the freeze.");
     }
 
-    private static Stream<Finding> ownPassword(Topology topology, PlanningPolicy policy) {
-        return topology.configuration().ownPasswordMissing()
+    private static Stream<Finding> checkConvoyPassword(Topology topology, PlanningPolicy policy) {
+        return topology.configuration().convoyPasswordMissing()
                 ? Stream.of(
                         PreflightCheck.blocker(
                                 "role " + policy.superuser(),
@@ -45,25 +45,25 @@ final class LoginChecks {
                 : Stream.empty();
     }
 
-    private static Stream<Finding> limitedRoles(DatacenterMigration move, Topology topology) {
-        if (!move.hasDatacenterLimits()) {
+    private static Stream<Finding> checkDatacenterRestrictedRoles(DatacenterMigration migration, Topology topology) {
+        if (!migration.restrictsRolesByDatacenter()) {
             return Stream.empty();
         }
-        String target = move.targetName();
-        return topology.configuration().limitedRoles().entrySet().stream()
-                .filter(role -> role.getValue().contains(move.source())
+        String target = migration.targetName();
+        return topology.configuration().datacentersByRestrictedRole().entrySet().stream()
+                .filter(role -> role.getValue().contains(migration.source())
                         && !role.getValue().contains(target))
                 .map(role -> PreflightCheck.warning(
                         "role " + role.getKey(),
                         "It has access to " + String.join(", ", new TreeSet<>(role.getValue()))
                                 + " only, so the nodes of " + target + " would refuse it.",
-                        move.replaces()
+                        migration.replacesSource()
                                 ? "Nothing to do: the plan gives it access to " + target + " before the clients move."
                                 : "If its clients are to use " + target
                                         + ", extend it with ALTER ROLE … WITH ACCESS TO DATACENTERS after the run."));
     }
 
-    private static Stream<Finding> onlyTheDefault(Topology topology, PlanningPolicy policy) {
+    private static Stream<Finding> checkNonDefaultSuperuser(Topology topology, PlanningPolicy policy) {
         if (topology.superusers().isEmpty()) {
             return Stream.of(PreflightCheck.warning(
                     "roles",
@@ -71,8 +71,8 @@ final class LoginChecks {
                     "Name a superuser under 'access.credentials' in the inventory. Without one, Convoy can neither"
                             + " create its own nor change system_auth."));
         }
-        boolean another = topology.superusers().stream().anyMatch(role -> !role.equals(DEFAULT_SUPERUSER));
-        if (another) {
+        boolean hasOtherSuperuser = topology.superusers().stream().anyMatch(role -> !role.equals(DEFAULT_SUPERUSER));
+        if (hasOtherSuperuser) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.warning(
@@ -83,9 +83,9 @@ final class LoginChecks {
                         + policy.password() + " holds its password."));
     }
 
-    private static Stream<Finding> superusersConnected(Topology topology, PlanningPolicy policy) {
+    private static Stream<Finding> checkConnectedSuperusers(Topology topology, PlanningPolicy policy) {
         return topology.clients().stream()
-                .filter(ClientConnection::superuser)
+                .filter(ClientConnection::isSuperuser)
                 .map(ClientConnection::username)
                 .filter(role -> !role.equals(policy.superuser()))
                 .distinct()

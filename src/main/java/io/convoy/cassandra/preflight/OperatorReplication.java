@@ -20,25 +20,25 @@ public final class OperatorReplication {
     private OperatorReplication() {}
 
     /** Returns whether k8ssandra-operator controls this keyspace's replication once the new datacenter exists. */
-    public static boolean decides(String keyspace, DatacenterMigration move) {
-        return move.isOperated() && Keyspace.isKeptByOperators(keyspace);
+    public static boolean isManagedByOperator(String keyspace, DatacenterMigration migration) {
+        return migration.isOperatorManaged() && Keyspace.isManagedByK8ssandra(keyspace);
     }
 
     /**
      * Returns the replication that k8ssandra-operator enforces for the existing datacenters, before its own is added.
      * The result is empty if it does not manage the keyspace.
      */
-    static Optional<Replication> before(String keyspace, DatacenterMigration move) {
-        if (!decides(keyspace, move)) {
+    static Optional<Replication> findInitialReplication(String keyspace, DatacenterMigration migration) {
+        if (!isManagedByOperator(keyspace, migration)) {
             return Optional.empty();
         }
         Map<String, Integer> factors = new TreeMap<>();
-        move.presentDatacenters().forEach(datacenter -> factors.put(datacenter, REPLICAS));
+        migration.existingDatacenters().forEach(datacenter -> factors.put(datacenter, REPLICAS));
         return Optional.of(Replication.perDatacenter(factors));
     }
 
     /** Returns the replication factor that k8ssandra-operator sets in the datacenter that it manages. */
-    static int replicas(DatacenterMigration move) {
-        return Math.min(REPLICAS, move.target().nodeCount());
+    static int replicasInManagedDatacenter(DatacenterMigration migration) {
+        return Math.min(REPLICAS, migration.target().nodeCount());
     }
 }

@@ -17,31 +17,31 @@ import java.util.TreeMap;
  *     environment that is not listed
  */
 public record PlanningPolicy(
-        String superuser, SecretReference password, WorkRates pace, Map<Environment, Integer> compared) {
+        String superuser, SecretReference password, WorkRates rates, Map<Environment, Integer> comparedPercentByEnvironment) {
 
     public PlanningPolicy {
-        compared = Map.copyOf(compared);
+        comparedPercentByEnvironment = Map.copyOf(comparedPercentByEnvironment);
     }
 
     /** Creates a policy that compares all data in every environment. */
-    public PlanningPolicy(String superuser, SecretReference password, WorkRates pace) {
-        this(superuser, password, pace, Map.of());
+    public PlanningPolicy(String superuser, SecretReference password, WorkRates rates) {
+        this(superuser, password, rates, Map.of());
     }
 
     /**
      * Returns the percentage to compare for each keyspace that is only sampled. The result is empty if all keyspaces
      * are compared in full.
      */
-    public Optional<Map<String, Integer>> samples(DatacenterMigration move) {
-        Map<String, Integer> samples = new TreeMap<>();
-        int usual = compared.getOrDefault(move.cluster().environment(), 100);
-        move.comparedKeyspaces().forEach(keyspace -> {
-            boolean isUsers = !keyspace.startsWith("system_");
-            int percent = move.wish(keyspace).flatMap(KeyspaceOptions::percent).orElse(isUsers ? usual : 100);
+    public Optional<Map<String, Integer>> findSamplePercentages(DatacenterMigration migration) {
+        Map<String, Integer> percentByKeyspace = new TreeMap<>();
+        int defaultPercent = comparedPercentByEnvironment.getOrDefault(migration.cluster().environment(), 100);
+        migration.comparedKeyspaces().forEach(keyspace -> {
+            boolean isUserKeyspace = !keyspace.startsWith("system_");
+            int percent = migration.findKeyspacePreferences(keyspace).flatMap(KeyspaceOptions::percent).orElse(isUserKeyspace ? defaultPercent : 100);
             if (percent < 100) {
-                samples.put(keyspace, percent);
+                percentByKeyspace.put(keyspace, percent);
             }
         });
-        return samples.isEmpty() ? Optional.empty() : Optional.of(samples);
+        return percentByKeyspace.isEmpty() ? Optional.empty() : Optional.of(percentByKeyspace);
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 @FunctionalInterface
 interface PreflightCheck {
 
-    Stream<Finding> findings(DatacenterMigration move, Topology topology);
+    Stream<Finding> evaluate(DatacenterMigration migration, Topology topology);
 
     static Finding note(String subject, String message, String remedy) {
         return new Finding(Finding.Severity.NOTE, subject, message, remedy);

@@ -16,63 +16,63 @@ public final class PreflightChecks {
 
     public PreflightChecks(PlanningPolicy policy) {
         this.policy = policy;
-        this.checks = checks(policy);
+        this.checks = createChecks(policy);
     }
 
     /** Checks a running cluster against its target in the inventory and returns the findings, most severe first. */
-    public List<Finding> judge(Topology topology, Cluster cluster) {
-        return judge(ClusterMigration.of(cluster, Optional.of(topology)));
+    public List<Finding> collectFindings(Topology topology, Cluster cluster) {
+        return collectFindings(CassandraClusterMigration.of(cluster, Optional.of(topology)));
     }
 
     /**
      * Checks all datacenter migrations of a plan against the observed cluster and returns the distinct findings, most
      * severe first.
      */
-    public List<Finding> judge(ClusterMigration all) {
-        return all.moves().stream()
-                .flatMap(move -> judge(move).stream())
+    public List<Finding> collectFindings(CassandraClusterMigration clusterMigration) {
+        return clusterMigration.datacenterMigrations().stream()
+                .flatMap(migration -> collectFindings(migration).stream())
                 .distinct()
                 .sorted(Comparator.comparing(Finding::severity).reversed())
                 .toList();
     }
 
     /** Checks one datacenter migration and returns the findings, most severe first. */
-    public List<Finding> judge(DatacenterMigration move) {
-        List<Finding> findings = new ArrayList<>(move.observed()
+    public List<Finding> collectFindings(DatacenterMigration migration) {
+        List<Finding> findings = new ArrayList<>(migration.observedTopology()
                 .map(topology -> checks.stream()
-                        .flatMap(check -> check.findings(move, topology))
+                        .flatMap(check -> check.evaluate(migration, topology))
                         .toList())
-                .orElseGet(() -> List.of(notObserved(move))));
-        findings.addAll(StandingNotes.of(move, policy));
+                .orElseGet(() -> List.of(describeUnobservedCluster(migration))));
+        findings.addAll(GeneralMigrationNotes.collectNotes(migration, policy));
         findings.sort(Comparator.comparing(Finding::severity).reversed());
         return List.copyOf(findings);
     }
 
-    private static List<PreflightCheck> checks(PlanningPolicy policy) {
-        List<PreflightCheck> all = new ArrayList<>(List.of(SoftwareChecks::versionUnknown));
-        all.addAll(RingChecks.ALL);
-        all.addAll(SoftwareChecks.ALL);
-        all.addAll(SourceSettingsChecks.ALL);
-        all.addAll(ChoiceChecks.ALL);
-        all.addAll(KeyspaceChecks.all(policy.pace()));
-        all.addAll(LoginChecks.all(policy));
-        all.addAll(ClientChecks.ALL);
-        all.addAll(TargetChecks.ALL);
-        return List.copyOf(all);
+    private static List<PreflightCheck> createChecks(PlanningPolicy policy) {
+        List<PreflightCheck> checks = new ArrayList<>(List.of(SoftwareChecks::checkVersionSupported));
+        checks.addAll(RingChecks.ALL);
+        checks.addAll(SoftwareChecks.ALL);
+        checks.addAll(SourceSettingsChecks.ALL);
+        checks.addAll(TargetConfigurationChecks.ALL);
+        checks.addAll(KeyspaceChecks.createChecks(policy.rates()));
+        checks.addAll(LoginChecks.createChecks(policy));
+        checks.addAll(ClientChecks.ALL);
+        checks.addAll(TargetNodeChecks.ALL);
+        return List.copyOf(checks);
     }
 
-    private static Finding notObserved(DatacenterMigration move) {
-        String cluster = move.cluster().name().value();
-        String usual = move.cluster().access().isPresent()
+    private static Finding describeUnobservedCluster(DatacenterMigration migration) {
+        String cluster = migration.cluster().name().value();
+        String defaultReason = migration.cluster().access().isPresent()
                 ? "none of its contact points answered, or none accepted Convoy's login"
                 : "the inventory does not say how to reach it";
-        String why = move.unseen().orElse(usual);
+        String reason = migration.observationFailure().orElse(defaultReason);
         return PreflightCheck.blocker(
                 "cluster " + cluster,
-                "Convoy could not observe it: " + why
+                "Convoy could not observe it: " + reason
                         + ". This plan is a sketch from the inventory alone; the cluster's keyspaces, ring and health"
                         + " are unknown.",
-                move.unseen().isPresent()
+                migration.observationFailure().isPresent()
                         ? "Correct that, then plan again."
                         : "Set 'access' with contactPoints and credentials in the inventory, check that Convoy can reach"
                                 + " them, and plan again.");

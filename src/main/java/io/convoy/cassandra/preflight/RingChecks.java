@@ -1,7 +1,7 @@
 package io.convoy.cassandra.preflight;
 
 import io.convoy.cassandra.model.AddressOrder;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
@@ -24,16 +24,16 @@ import java.util.stream.Stream;
 public final class RingChecks {
 
     static final List<PreflightCheck> ALL = List.of(
-            RingChecks::sourceInRing,
-            RingChecks::nodesDown,
-            RingChecks::nodesMoving,
-            RingChecks::schemaApart,
-            RingChecks::busy,
-            RingChecks::unlikeInventory);
+            RingChecks::checkSourceInRing,
+            RingChecks::checkNodesUp,
+            RingChecks::checkNodesNormal,
+            RingChecks::checkSchemaAgreement,
+            RingChecks::checkNodesIdle,
+            RingChecks::checkInventoryMatchesRing);
 
     private static final String UNREACHABLE = "UNREACHABLE";
-    private static final Set<String> AT_REST = Set.of("NORMAL");
-    private static final Set<String> IN_THE_WAY = Set.of(
+    private static final Set<String> STABLE_MODES = Set.of("NORMAL");
+    private static final Set<String> CONFLICTING_ACTIVITIES = Set.of(
             "repair",
             "rebuild",
             "bootstrap",
@@ -46,25 +46,25 @@ public final class RingChecks {
 
     private RingChecks() {}
 
-    private static Stream<Finding> sourceInRing(DatacenterMigration move, Topology topology) {
-        if (!move.members(move.source()).isEmpty()) {
+    private static Stream<Finding> checkSourceInRing(DatacenterMigration migration, Topology topology) {
+        if (!migration.membersIn(migration.source()).isEmpty()) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.blocker(
-                "datacenter " + move.source(),
-                "No node of the ring is in it. The ring has " + String.join(", ", move.presentDatacenters()) + ".",
+                "datacenter " + migration.source(),
+                "No node of the ring is in it. The ring has " + String.join(", ", migration.existingDatacenters()) + ".",
                 "Correct the datacenter's name in the inventory (names are case-sensitive), or remove the target if"
                         + " the move is done."));
     }
 
-    private static Stream<Finding> nodesDown(DatacenterMigration move, Topology topology) {
-        if (isJmxClosed(move, topology)) {
+    private static Stream<Finding> checkNodesUp(DatacenterMigration migration, Topology topology) {
+        if (isJmxUnreachableOnAllNodes(migration, topology)) {
             return Stream.empty();
         }
-        return move.members()
-                .filter(member -> !member.up())
+        return migration.members()
+                .filter(member -> !member.isUp())
                 .map(member -> PreflightCheck.blocker(
-                        node(member),
+                        formatNodeSubject(member),
                         "It is down.",
                         "Start it, or remove it from the ring with 'nodetool removenode " + member.hostId()
                                 + "'. Convoy copies a range only when all of its replicas are up, so that no quorum"
@@ -75,46 +75,46 @@ public final class RingChecks {
      * Returns whether JMX failed on every node. Only JMX reports which nodes the failure detector considers up, so
      * without it no node may be reported as down.
      */
-    private static boolean isJmxClosed(DatacenterMigration move, Topology topology) {
-        return move.members()
+    private static boolean isJmxUnreachableOnAllNodes(DatacenterMigration migration, Topology topology) {
+        return migration.members()
                 .allMatch(member -> topology.configuration().jmxFailures().containsKey(member.address()));
     }
 
-    private static Stream<Finding> nodesMoving(DatacenterMigration move, Topology topology) {
-        boolean jmxClosed = isJmxClosed(move, topology);
-        return move.members()
-                .filter(member -> member.up() || jmxClosed)
-                .filter(member -> !AT_REST.contains(member.mode()))
-                .map(member -> member.mode().equals(UNREACHABLE) ? noJmx(member, topology) : notNormal(member));
+    private static Stream<Finding> checkNodesNormal(DatacenterMigration migration, Topology topology) {
+        boolean jmxUnreachable = isJmxUnreachableOnAllNodes(migration, topology);
+        return migration.members()
+                .filter(member -> member.isUp() || jmxUnreachable)
+                .filter(member -> !STABLE_MODES.contains(member.mode()))
+                .map(member -> member.mode().equals(UNREACHABLE) ? describeJmxFailure(member, topology) : describeAbnormalMode(member));
     }
 
-    private static Finding noJmx(Member member, Topology topology) {
-        ClusterConfiguration seen = topology.configuration();
-        String state = member.up() || seen.settings().containsKey(member.address()) ? "It is up, but its" : "Its";
+    private static Finding describeJmxFailure(RingMember member, Topology topology) {
+        ClusterConfiguration configuration = topology.configuration();
+        String messagePrefix = member.isUp() || configuration.settings().containsKey(member.address()) ? "It is up, but its" : "Its";
         return PreflightCheck.blocker(
-                node(member),
-                state + " JMX does not answer Convoy."
-                        + Optional.ofNullable(seen.jmxFailures().get(member.address()))
-                                .map(why -> " " + why + ".")
+                formatNodeSubject(member),
+                messagePrefix + " JMX does not answer Convoy."
+                        + Optional.ofNullable(configuration.jmxFailures().get(member.address()))
+                                .map(reason -> " " + reason + ".")
                                 .orElse(""),
                 "Open its JMX port to Convoy and check the credentials under 'access.jmx' in the inventory. Convoy"
                         + " needs JMX for rebuilds and guardrails.");
     }
 
-    private static Finding notNormal(Member member) {
+    private static Finding describeAbnormalMode(RingMember member) {
         return PreflightCheck.blocker(
-                node(member),
+                formatNodeSubject(member),
                 "Its mode is " + member.mode() + ", not NORMAL.",
                 "Wait until it is NORMAL. If it is stuck, run 'nodetool netstats' on it. Ranges must not change owners"
                         + " during the move.");
     }
 
-    private static Stream<Finding> schemaApart(DatacenterMigration move, Topology topology) {
-        Map<String, List<String>> held = heldVersions(topology);
-        if (held.size() <= 1) {
+    private static Stream<Finding> checkSchemaAgreement(DatacenterMigration migration, Topology topology) {
+        Map<String, List<String>> nodesByVersion = groupNodesBySchemaVersion(topology);
+        if (nodesByVersion.size() <= 1) {
             return Stream.empty();
         }
-        String versions = held.entrySet().stream()
+        String versions = nodesByVersion.entrySet().stream()
                 .map(entry -> entry.getKey() + " on "
                         + entry.getValue().stream()
                                 .sorted(AddressOrder.BY_NUMBER)
@@ -122,7 +122,7 @@ public final class RingChecks {
                 .collect(Collectors.joining("; "));
         return Stream.of(PreflightCheck.blocker(
                 "schema",
-                "The nodes hold " + held.size() + " schema versions: " + versions + ".",
+                "The nodes hold " + nodesByVersion.size() + " schema versions: " + versions + ".",
                 "Plan again in a minute. If they still differ, run 'nodetool reloadlocalschema' or restart the"
                         + " differing nodes, one at a time. Replication can change only when all nodes have the same"
                         + " schema."));
@@ -132,28 +132,28 @@ public final class RingChecks {
      * Returns the node addresses for each schema version. Unreachable nodes are omitted, because they get separate
      * findings.
      */
-    public static Map<String, List<String>> heldVersions(Topology topology) {
-        Map<String, List<String>> held = new TreeMap<>(topology.schemaVersions());
-        held.remove(UNREACHABLE);
-        return held;
+    public static Map<String, List<String>> groupNodesBySchemaVersion(Topology topology) {
+        Map<String, List<String>> nodesByVersion = new TreeMap<>(topology.schemaVersions());
+        nodesByVersion.remove(UNREACHABLE);
+        return nodesByVersion;
     }
 
-    private static Stream<Finding> busy(DatacenterMigration move, Topology topology) {
-        return move.members().flatMap(member -> busyWith(move, member));
+    private static Stream<Finding> checkNodesIdle(DatacenterMigration migration, Topology topology) {
+        return migration.members().flatMap(member -> checkNodeIdle(migration, member));
     }
 
-    private static Stream<Finding> busyWith(DatacenterMigration move, Member member) {
+    private static Stream<Finding> checkNodeIdle(DatacenterMigration migration, RingMember member) {
         return member.activities().stream()
-                .filter(RingChecks::isInTheWay)
+                .filter(RingChecks::isConflictingActivity)
                 .distinct()
                 .sorted()
-                .map(activity -> reaperMayPause(move, activity)
+                .map(activity -> canPauseThroughReaper(migration, activity)
                         ? PreflightCheck.warning(
-                                node(member),
+                                formatNodeSubject(member),
                                 "It is busy: " + activity + ".",
                                 "Nothing to do, if Reaper has begun it: the plan pauses Reaper first, and waits.")
                         : PreflightCheck.blocker(
-                                node(member),
+                                formatNodeSubject(member),
                                 "It is busy: " + activity + ".",
                                 "Wait until it ends, or stop it, and pause what starts it (such as Reaper's"
                                         + " schedules). A node can do only one rebuild at a time, and repairs and rebuilds"
@@ -164,38 +164,38 @@ public final class RingChecks {
      * Returns whether the activity is a repair and the cluster has a Reaper. The step that pauses Reaper waits until no
      * node is repairing, regardless of what started the repair.
      */
-    private static boolean reaperMayPause(DatacenterMigration move, String activity) {
+    private static boolean canPauseThroughReaper(DatacenterMigration migration, String activity) {
         return activity.startsWith("repair")
-                && move.cluster().access().flatMap(Access::reaper).isPresent();
+                && migration.cluster().access().flatMap(Access::reaper).isPresent();
     }
 
-    private static boolean isInTheWay(String activity) {
-        String word = activity.toLowerCase(Locale.ROOT);
-        return IN_THE_WAY.stream().anyMatch(word::contains);
+    private static boolean isConflictingActivity(String activity) {
+        String lowerCaseActivity = activity.toLowerCase(Locale.ROOT);
+        return CONFLICTING_ACTIVITIES.stream().anyMatch(lowerCaseActivity::contains);
     }
 
-    private static Stream<Finding> unlikeInventory(DatacenterMigration move, Topology topology) {
-        return move.presentDatacenters().stream()
-                .flatMap(datacenter -> unlike(move, datacenter, known -> known.nodeCount()));
+    private static Stream<Finding> checkInventoryMatchesRing(DatacenterMigration migration, Topology topology) {
+        return migration.existingDatacenters().stream()
+                .flatMap(datacenter -> compareNodeCount(migration, datacenter, inventoryDatacenter -> inventoryDatacenter.nodeCount()));
     }
 
-    private static Stream<Finding> unlike(
-            DatacenterMigration move,
+    private static Stream<Finding> compareNodeCount(
+            DatacenterMigration migration,
             String datacenter,
-            Function<io.convoy.inventory.model.Datacenter, Integer> count) {
-        int seen = move.members(datacenter).size();
-        int known = move.cluster().findDatacenter(datacenter).map(count).orElse(0);
-        if (seen == known) {
+            Function<io.convoy.inventory.model.Datacenter, Integer> nodeCounter) {
+        int ringNodeCount = migration.membersIn(datacenter).size();
+        int inventoryNodeCount = migration.cluster().findDatacenter(datacenter).map(nodeCounter).orElse(0);
+        if (ringNodeCount == inventoryNodeCount) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.warning(
                 "datacenter " + datacenter,
-                "The ring has " + Plurals.format(seen, "node") + " in it, the inventory " + known + ".",
+                "The ring has " + Plurals.format(ringNodeCount, "node") + " in it, the inventory " + inventoryNodeCount + ".",
                 "Correct the inventory ('convoy import --discover' reads the ring). The plan uses what the"
                         + " ring says."));
     }
 
-    static String node(Member member) {
+    static String formatNodeSubject(RingMember member) {
         return "node " + member.address();
     }
 }

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  */
 final class SnitchChecks {
 
-    static final PreflightCheck SOURCE = SnitchChecks::source;
+    static final PreflightCheck SOURCE_SNITCH_CHECK = SnitchChecks::checkSourceSnitch;
 
     private static final String SUBJECT = "snitch";
 
     /** The snitches that would place the new nodes in the wrong datacenter, each with the reason. */
-    private static final Map<String, String> UNUSABLE = Map.of(
+    private static final Map<String, String> UNUSABLE_SNITCHES = Map.of(
             "SimpleSnitch", "ignores datacenters: the new nodes would count as nodes of the old datacenter.",
             "PropertyFileSnitch",
                     "places every node that its file does not list in a default datacenter, whatever that node says.",
@@ -26,29 +26,29 @@ final class SnitchChecks {
 
     private SnitchChecks() {}
 
-    private static Stream<Finding> source(DatacenterMigration move, Topology topology) {
+    private static Stream<Finding> checkSourceSnitch(DatacenterMigration migration, Topology topology) {
         String snitch = topology.snitch();
-        if (UNUSABLE.containsKey(snitch)) {
+        if (UNUSABLE_SNITCHES.containsKey(snitch)) {
             return Stream.of(PreflightCheck.blocker(
                     SUBJECT,
-                    snitch + " " + UNUSABLE.get(snitch),
+                    snitch + " " + UNUSABLE_SNITCHES.get(snitch),
                     "Change every node to GossipingPropertyFileSnitch, with the datacenter and rack that it has now, in a"
                             + " rolling restart; then plan again."));
         }
         if (TargetSettings.CLOUD_SNITCHES.containsKey(snitch)) {
-            return new TargetSettings(move).chosen().containsKey(SettingKeys.SNITCH)
+            return new TargetSettings(migration).chosenSettings().containsKey(SettingKeys.SNITCH)
                     ? Stream.empty()
-                    : Stream.of(cloud(snitch));
+                    : Stream.of(warnOfCloudSnitch(snitch));
         }
         return snitch.equals(TargetSettings.GOSSIPING_SNITCH)
                 ? Stream.empty()
                 : Stream.of(PreflightCheck.warning(
                         SUBJECT,
                         "Convoy does not know " + snitch + ".",
-                        "Make sure that it will place the new nodes in " + move.targetName() + " and in their racks."));
+                        "Make sure that it will place the new nodes in " + migration.targetName() + " and in their racks."));
     }
 
-    private static Finding cloud(String snitch) {
+    private static Finding warnOfCloudSnitch(String snitch) {
         String remedy =
                 "The new nodes get GossipingPropertyFileSnitch instead; both exchange datacenter and rack by gossip.";
         if (snitch.startsWith("Ec2")) {
@@ -64,17 +64,17 @@ final class SnitchChecks {
     }
 
     /** Returns the reason why the new nodes cannot use this snitch, or empty if they can. */
-    static Optional<String> objectionToChoice(DatacenterMigration move, String snitch) {
-        if (UNUSABLE.containsKey(snitch)) {
-            return Optional.of(snitch + " " + UNUSABLE.get(snitch));
+    static Optional<String> findTargetSnitchProblem(DatacenterMigration migration, String snitch) {
+        if (UNUSABLE_SNITCHES.containsKey(snitch)) {
+            return Optional.of(snitch + " " + UNUSABLE_SNITCHES.get(snitch));
         }
         if (snitch.equals("DynamicEndpointSnitch")) {
             return Optional.of("DynamicEndpointSnitch only wraps another snitch, and no node starts with it.");
         }
-        String provider = move.target().provider();
+        String provider = migration.target().provider();
         return Optional.ofNullable(TargetSettings.CLOUD_SNITCHES.get(snitch))
                 .filter(providers -> !providers.contains(provider.toLowerCase(Locale.ROOT)))
-                .map(providers -> snitch + " needs its own cloud's metadata service, and " + move.targetName()
+                .map(providers -> snitch + " needs its own cloud's metadata service, and " + migration.targetName()
                         + " is at " + provider + ".");
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.preflight;
 
 import io.convoy.cassandra.model.CassandraVersion;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.plan.model.Finding;
@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 final class SoftwareChecks {
 
     static final List<PreflightCheck> ALL = List.of(
-            SnitchChecks.SOURCE,
-            SoftwareChecks::partitioner,
-            SoftwareChecks::labelsDiffer,
-            SoftwareChecks::versionsDiffer);
+            SnitchChecks.SOURCE_SNITCH_CHECK,
+            SoftwareChecks::checkPartitioner,
+            SoftwareChecks::checkLabelsMatchCluster,
+            SoftwareChecks::checkVersionsMatch);
 
     private static final String MURMUR3 = "Murmur3Partitioner";
 
     private SoftwareChecks() {}
 
-    private static Stream<Finding> partitioner(DatacenterMigration move, Topology topology) {
+    private static Stream<Finding> checkPartitioner(DatacenterMigration migration, Topology topology) {
         if (topology.partitioner().equals(MURMUR3)) {
             return Stream.empty();
         }
@@ -39,26 +39,26 @@ final class SoftwareChecks {
     /**
      * Compares the inventory's optional {@code cluster_name} and {@code partitioner} labels with the running cluster.
      */
-    private static Stream<Finding> labelsDiffer(DatacenterMigration move, Topology topology) {
-        Map<String, String> actual =
+    private static Stream<Finding> checkLabelsMatchCluster(DatacenterMigration migration, Topology topology) {
+        Map<String, String> actualValues =
                 Map.of("cluster_name", topology.clusterName(), "partitioner", topology.partitioner());
-        return move.cluster().labels().entrySet().stream()
-                .filter(label -> actual.containsKey(label.getKey()))
-                .filter(label -> !label.getValue().equals(actual.get(label.getKey())))
+        return migration.cluster().labels().entrySet().stream()
+                .filter(label -> actualValues.containsKey(label.getKey()))
+                .filter(label -> !label.getValue().equals(actualValues.get(label.getKey())))
                 .map(label -> PreflightCheck.blocker(
                         label.getKey(),
                         "The inventory's label says '" + label.getValue() + "', the running cluster '"
-                                + actual.get(label.getKey()) + "'.",
+                                + actualValues.get(label.getKey()) + "'.",
                         "Check that access.contactPoints name the right cluster, then correct the label. Nodes with a"
                                 + " different cluster name cannot join."));
     }
 
-    private static Stream<Finding> versionsDiffer(DatacenterMigration move, Topology topology) {
-        Optional<String> chosen = Provisioning.of(move.cluster()).version();
-        List<String> versions = move.members()
-                .filter(member -> !(move.newDatacenters().contains(member.datacenter())
-                        && chosen.equals(Optional.of(member.version()))))
-                .map(Member::version)
+    private static Stream<Finding> checkVersionsMatch(DatacenterMigration migration, Topology topology) {
+        Optional<String> targetVersion = Provisioning.of(migration.cluster()).version();
+        List<String> versions = migration.members()
+                .filter(member -> !(migration.newDatacenters().contains(member.datacenter())
+                        && targetVersion.equals(Optional.of(member.version()))))
+                .map(RingMember::version)
                 .distinct()
                 .sorted()
                 .toList();
@@ -69,13 +69,13 @@ final class SoftwareChecks {
                     "Finish the upgrade first: nodes of different versions do not stream to each other."));
         }
         return versions.stream()
-                .filter(version -> !version.equals(move.cluster().version()))
+                .filter(version -> !version.equals(migration.cluster().version()))
                 .map(version -> PreflightCheck.warning(
                         "version",
                         "The cluster runs " + version + ", the inventory says "
-                                + move.cluster().version() + ".",
+                                + migration.cluster().version() + ".",
                         "Correct the inventory; the new nodes get "
-                                + chosen.map(later -> later + ".")
+                                + targetVersion.map(newVersion -> newVersion + ".")
                                         .orElse(version + ", because old and new must be the same.")));
     }
 
@@ -83,15 +83,15 @@ final class SoftwareChecks {
      * Blocks Cassandra versions that Convoy does not support. This check runs first, because other findings do not
      * matter for such a cluster.
      */
-    static Stream<Finding> versionUnknown(DatacenterMigration move, Topology topology) {
-        return move.members()
-                .map(Member::version)
+    static Stream<Finding> checkVersionSupported(DatacenterMigration migration, Topology topology) {
+        return migration.members()
+                .map(RingMember::version)
                 .distinct()
                 .sorted()
-                .flatMap(version -> CassandraVersion.objection(version).stream()
-                        .map(objection -> PreflightCheck.blocker(
+                .flatMap(version -> CassandraVersion.findUnsupportedReason(version).stream()
+                        .map(problem -> PreflightCheck.blocker(
                                 "version",
-                                objection,
+                                problem,
                                 CassandraVersion.parse(version).isBefore(4, 1)
                                         ? "Upgrade the cluster to 4.1 or later, then plan again."
                                         : "Move it before its upgrade, with 4.1 or 5.0.")));

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.preflight;
 
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.cassandra.settings.SettingKeys;
@@ -38,88 +38,88 @@ public final class TargetSettings {
             "AlibabaCloudSnitch", Set.of("alibaba", "aliyun"),
             "CloudstackSnitch", Set.of("cloudstack"));
 
-    private static final int MOST_SEEDS = 3;
-    private static final int USUAL_TOKENS = 16;
+    private static final int MAX_SEEDS_PER_DATACENTER = 3;
+    private static final int DEFAULT_NUM_TOKENS = 16;
 
     /** The largest {@code num_tokens} that Cassandra accepts. */
-    static final int MOST_TOKENS = 1536;
+    static final int MAX_NUM_TOKENS = 1536;
 
-    private final DatacenterMigration move;
-    private final EffectiveSettings source;
+    private final DatacenterMigration migration;
+    private final EffectiveSettings sourceSettings;
 
-    public TargetSettings(DatacenterMigration move) {
-        this.move = move;
-        this.source = move.sourceSettings();
+    public TargetSettings(DatacenterMigration migration) {
+        this.migration = migration;
+        this.sourceSettings = migration.sourceSettings();
     }
 
     /**
      * Returns the {@code cassandra.yaml} settings for all new nodes. The key {@code seeds} represents the seed
      * provider's parameter.
      */
-    public Map<String, String> ordered() {
+    public Map<String, String> settingsToOrder() {
         Map<String, String> settings = new TreeMap<>();
-        move.observed().ifPresent(topology -> {
+        migration.observedTopology().ifPresent(topology -> {
             settings.put("cluster_name", topology.clusterName());
             settings.put("partitioner", topology.partitioner());
         });
-        settings.putAll(expected().portable());
+        settings.putAll(expectedSettings().portableSettings());
         settings.put("auto_bootstrap", "false");
-        List<String> seeds = seeds();
+        List<String> seeds = chooseSeeds();
         if (!seeds.isEmpty()) {
             settings.put("seeds", String.join(",", seeds));
         }
-        settings.putAll(planned());
-        settings.putAll(chosen());
+        settings.putAll(plannedSettings());
+        settings.putAll(chosenSettings());
         return settings;
     }
 
     /** Returns the effective settings that a new node is expected to report. */
-    EffectiveSettings expected() {
-        return source.with(planned()).with(chosen());
+    EffectiveSettings expectedSettings() {
+        return sourceSettings.withOverrides(plannedSettings()).withOverrides(chosenSettings());
     }
 
     /**
      * Returns the settings that the plan sets itself, regardless of the source's values. The map is empty if
      * k8ssandra-operator manages the nodes.
      */
-    public Map<String, String> planned() {
-        if (move.isOperated()) {
+    public Map<String, String> plannedSettings() {
+        if (migration.isOperatorManaged()) {
             return Map.of();
         }
-        return move.observed()
+        return migration.observedTopology()
                 .map(topology ->
-                        Map.of(SettingKeys.SNITCH, snitch(topology), SettingKeys.TOKENS, String.valueOf(tokens())))
+                        Map.of(SettingKeys.SNITCH, chooseSnitch(topology), SettingKeys.TOKENS, String.valueOf(tokensPerNode())))
                 .orElse(Map.of());
     }
 
     /** Returns the inventory's {@code target.settings}, with canonical keys. */
-    public Map<String, String> chosen() {
-        Map<String, String> chosen = new TreeMap<>();
-        Provisioning.of(move.cluster())
+    public Map<String, String> chosenSettings() {
+        Map<String, String> settings = new TreeMap<>();
+        Provisioning.of(migration.cluster())
                 .settings()
-                .forEach((key, value) -> chosen.put(SettingKeys.canonical(key), value));
-        return chosen;
+                .forEach((key, value) -> settings.put(SettingKeys.canonicalName(key), value));
+        return settings;
     }
 
     /**
      * Returns the snitch for the new nodes. A cloud snitch is replaced, because it works only in its own cloud and
      * ignores the inventory's names even there.
      */
-    private String snitch(Topology topology) {
+    private String chooseSnitch(Topology topology) {
         return CLOUD_SNITCHES.containsKey(topology.snitch())
                 ? GOSSIPING_SNITCH
-                : source.find(SettingKeys.SNITCH).orElse(topology.snitch());
+                : sourceSettings.find(SettingKeys.SNITCH).orElse(topology.snitch());
     }
 
     /**
      * Returns the {@code initial_token} setting of each new node, by node name. The map is empty if the ring was not
      * observed.
      */
-    public Map<String, Map<String, String>> nodeSettings() {
+    public Map<String, Map<String, String>> settingsByNode() {
         Map<String, Map<String, String>> settings = new TreeMap<>();
-        move.observed().ifPresent(topology -> layout().tokens(
-                        tokens(),
-                        topology.clusterName() + "/" + move.targetName(),
+        migration.observedTopology().ifPresent(topology -> tokenLayout().assignTokens(
+                        tokensPerNode(),
+                        topology.clusterName() + "/" + migration.targetName(),
                         topology.configuration().tokens())
                 .forEach((node, tokens) -> settings.put(
                         node,
@@ -129,28 +129,28 @@ public final class TargetSettings {
         return settings;
     }
 
-    TokenLayout layout() {
+    TokenLayout tokenLayout() {
         return TokenLayout.of(
-                move.targetNodes().stream().collect(Collectors.toMap(PlannedNode::name, PlannedNode::rack)),
-                replicas());
+                migration.targetNodes().stream().collect(Collectors.toMap(PlannedNode::name, PlannedNode::rack)),
+                replicationFactor());
     }
 
     /**
      * Returns the replication factor for which the tokens are balanced: the highest of any user keyspace in the new
      * datacenter.
      */
-    public int replicas() {
-        return move.keyspaces().stream()
+    public int replicationFactor() {
+        return migration.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystem())
-                .mapToInt(keyspace -> keyspace.spread().replicasIn(move.targetName()))
+                .mapToInt(keyspace -> keyspace.expandedReplication().replicasIn(migration.targetName()))
                 .filter(replicas -> replicas > 0)
                 .max()
-                .orElse(Math.min(3, move.target().nodeCount()));
+                .orElse(Math.min(3, migration.target().nodeCount()));
     }
 
     /** Returns the Cassandra version of the new nodes. */
     public String version() {
-        return Provisioning.of(move.cluster()).version().orElseGet(this::sourceVersion);
+        return Provisioning.of(migration.cluster()).version().orElseGet(this::sourceVersion);
     }
 
     /**
@@ -158,21 +158,21 @@ public final class TargetSettings {
      * runs several versions.
      */
     public String sourceVersion() {
-        List<String> seen = move.members(move.source()).stream()
-                .map(Member::version)
+        List<String> versions = migration.membersIn(migration.source()).stream()
+                .map(RingMember::version)
                 .distinct()
                 .toList();
-        return seen.size() == 1 ? seen.get(0) : move.cluster().version();
+        return versions.size() == 1 ? versions.get(0) : migration.cluster().version();
     }
 
     /** Returns the CQL port of the source nodes, if it was read. */
     public Optional<Integer> sourcePort() {
-        return source.find(SettingKeys.NATIVE_PORT).flatMap(value -> number(value, 0xFFFF));
+        return sourceSettings.find(SettingKeys.NATIVE_PORT).flatMap(value -> parsePositiveInt(value, 0xFFFF));
     }
 
     /** Returns the CQL port of the new nodes, if it is known. */
-    public Optional<Integer> port() {
-        return expected().find(SettingKeys.NATIVE_PORT).flatMap(value -> number(value, 0xFFFF));
+    public Optional<Integer> targetPort() {
+        return expectedSettings().find(SettingKeys.NATIVE_PORT).flatMap(value -> parsePositiveInt(value, 0xFFFF));
     }
 
     /**
@@ -180,17 +180,17 @@ public final class TargetSettings {
      * new seeds keep the list valid after the source is removed. A seed never bootstraps, but the new nodes are not
      * meant to bootstrap anyway.
      */
-    private List<String> seeds() {
-        Set<Optional<String>> down = move.members(move.source()).stream()
-                .filter(member -> !member.up())
+    private List<String> chooseSeeds() {
+        Set<Optional<String>> downAddresses = migration.membersIn(migration.source()).stream()
+                .filter(member -> !member.isUp())
                 .map(member -> Optional.of(member.address()))
                 .collect(Collectors.toSet());
-        List<String> old = seedsAmong(move.sourceNodes().stream()
-                .filter(node -> !down.contains(node.address()))
+        List<String> sourceSeeds = chooseSeedsAmong(migration.sourceNodes().stream()
+                .filter(node -> !downAddresses.contains(node.address()))
                 .toList());
-        return old.isEmpty() || whyNoNewSeeds().isPresent()
-                ? old
-                : Stream.concat(old.stream(), seedsAmong(move.targetNodes()).stream())
+        return sourceSeeds.isEmpty() || findReasonAgainstNewSeeds().isPresent()
+                ? sourceSeeds
+                : Stream.concat(sourceSeeds.stream(), chooseSeedsAmong(migration.targetNodes()).stream())
                         .toList();
     }
 
@@ -198,53 +198,53 @@ public final class TargetSettings {
      * Returns the reason why new nodes cannot be seeds from their first start, phrased as the beginning of a sentence.
      * The result is empty if they can.
      */
-    Optional<String> whyNoNewSeeds() {
-        if (seedsAmong(move.targetNodes()).isEmpty()) {
-            return Optional.of("The inventory names no address in " + move.targetName());
+    Optional<String> findReasonAgainstNewSeeds() {
+        if (chooseSeedsAmong(migration.targetNodes()).isEmpty()) {
+            return Optional.of("The inventory names no address in " + migration.targetName());
         }
         // Cassandra writes the default role with timestamp 0. A recreated role therefore loses against an altered one,
         // but not against one that was dropped long ago.
-        return move.observed()
+        return migration.observedTopology()
                 .filter(topology ->
-                        source.requiresLogin() && topology.configuration().defaultRoleMissing())
+                        sourceSettings.requiresLogin() && topology.configuration().defaultRoleMissing())
                 .map(topology ->
                         "The cluster has no role 'cassandra', and a new seed that cannot reach the old nodes would"
                                 + " start alone and create it again, with its default password");
     }
 
     /** Chooses seed addresses, preferring nodes in different racks so that a seed survives the loss of one rack. */
-    private static List<String> seedsAmong(List<PlannedNode> nodes) {
-        Set<String> racks = new HashSet<>();
-        List<String> first = new ArrayList<>();
-        List<String> others = new ArrayList<>();
+    private static List<String> chooseSeedsAmong(List<PlannedNode> nodes) {
+        Set<String> seenRacks = new HashSet<>();
+        List<String> firstOfEachRack = new ArrayList<>();
+        List<String> remainingAddresses = new ArrayList<>();
         for (PlannedNode node : nodes) {
-            node.address().ifPresent(address -> (racks.add(node.rack()) ? first : others).add(address));
+            node.address().ifPresent(address -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses).add(address));
         }
-        return Stream.concat(first.stream(), others.stream()).limit(MOST_SEEDS).toList();
+        return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream()).limit(MAX_SEEDS_PER_DATACENTER).toList();
     }
 
-    private int tokens() {
-        return Optional.ofNullable(chosen().get(SettingKeys.TOKENS))
-                .flatMap(value -> number(value, MOST_TOKENS))
-                .orElseGet(this::sourceTokens);
+    private int tokensPerNode() {
+        return Optional.ofNullable(chosenSettings().get(SettingKeys.TOKENS))
+                .flatMap(value -> parsePositiveInt(value, MAX_NUM_TOKENS))
+                .orElseGet(this::sourceTokensPerNode);
     }
 
-    private int sourceTokens() {
-        Map<Integer, Long> nodesByTokens = move.members(move.source()).stream()
+    private int sourceTokensPerNode() {
+        Map<Integer, Long> nodesByTokens = migration.membersIn(migration.source()).stream()
                 .filter(member -> member.tokens() > 0)
-                .collect(Collectors.groupingBy(Member::tokens, TreeMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(RingMember::tokens, TreeMap::new, Collectors.counting()));
         return nodesByTokens.entrySet().stream()
                 .max(Map.Entry.<Integer, Long>comparingByValue()
                         .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
                 .map(Map.Entry::getKey)
-                .orElse(USUAL_TOKENS);
+                .orElse(DEFAULT_NUM_TOKENS);
     }
 
     /** Parses a whole number from 1 to {@code max}, and returns empty for any other text. */
-    static Optional<Integer> number(String text, int limit) {
+    static Optional<Integer> parsePositiveInt(String text, int max) {
         return Optional.of(text)
                 .filter(digits -> digits.matches("[1-9]\\d{0,8}"))
                 .map(Integer::valueOf)
-                .filter(number -> number <= limit);
+                .filter(number -> number <= max);
     }
 }

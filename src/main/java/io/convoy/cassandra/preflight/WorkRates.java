@@ -17,8 +17,8 @@ import java.time.Duration;
  * @param nodeLeave the time that one node takes to leave the ring once it holds no replicas
  */
 public record WorkRates(
-        ByteSize streamed,
-        ByteSize compared,
+        ByteSize streamingRate,
+        ByteSize validationRate,
         Duration schemaChange,
         Duration nodeStart,
         Duration nodeJoin,
@@ -28,7 +28,7 @@ public record WorkRates(
      * The default rates. Streaming uses Cassandra's default limit between datacenters (24 MiB/s, {@code
      * inter_dc_stream_throughput_outbound}). The other values were measured on small nodes and rounded up.
      */
-    public static final WorkRates USUAL = new WorkRates(
+    public static final WorkRates DEFAULT = new WorkRates(
             ByteSize.parse("24MiB"),
             ByteSize.parse("32MiB"),
             Duration.ofSeconds(5),
@@ -36,13 +36,13 @@ public record WorkRates(
             Duration.ofSeconds(30),
             Duration.ofMinutes(1));
 
-    private static final Duration A_NIGHT = Duration.ofHours(8);
-    private static final Duration SHORTEST_REBUILD = Duration.ofSeconds(10);
-    private static final Duration SHORTEST_COMPARISON = Duration.ofSeconds(30);
+    private static final Duration MAX_GRADUAL_REBUILD = Duration.ofHours(8);
+    private static final Duration MIN_REBUILD_DURATION = Duration.ofSeconds(10);
+    private static final Duration MIN_COMPARISON_DURATION = Duration.ofSeconds(30);
 
     /** Estimates the time to rebuild all new nodes with the concurrency from {@link #chooseRebuildConcurrency}. */
-    public Duration rebuild(DatacenterMigration move) {
-        return rebuild(move, rebuiltAtOnce(move));
+    public Duration estimateRebuild(DatacenterMigration migration) {
+        return estimateRebuild(migration, chooseRebuildConcurrency(migration));
     }
 
     /**
@@ -50,43 +50,43 @@ public record WorkRates(
      * that most replicas of each row serve only clients. If that would take more than eight hours, all nodes are
      * rebuilt at once and every source streams at its limit.
      */
-    public int rebuiltAtOnce(DatacenterMigration move) {
-        int nodes = move.target().nodeCount();
-        int few = Math.max(1, Math.min(move.sourceNodes().size() / 3, nodes));
-        return rebuild(move, few).compareTo(A_NIGHT) <= 0 ? few : nodes;
+    public int chooseRebuildConcurrency(DatacenterMigration migration) {
+        int nodeCount = migration.target().nodeCount();
+        int gradualConcurrency = Math.max(1, Math.min(migration.sourceNodes().size() / 3, nodeCount));
+        return estimateRebuild(migration, gradualConcurrency).compareTo(MAX_GRADUAL_REBUILD) <= 0 ? gradualConcurrency : nodeCount;
     }
 
-    private Duration rebuild(DatacenterMigration move, int atOnce) {
-        Duration calls = SHORTEST_REBUILD.multipliedBy(dividedUp(move.target().nodeCount(), atOnce));
-        long perSource = dividedUp(move.data().bytes(), sending(move, atOnce));
-        return rounded(longer(calls, seconds(perSource, sent(move))));
+    private Duration estimateRebuild(DatacenterMigration migration, int concurrency) {
+        Duration minDuration = MIN_REBUILD_DURATION.multipliedBy(divideRoundingUp(migration.target().nodeCount(), concurrency));
+        long bytesPerSender = divideRoundingUp(migration.estimateDataSize().bytes(), countSendingNodes(migration, concurrency));
+        return roundLongDuration(max(minDuration, computeTransferTime(bytesPerSender, sendRatePerNode(migration))));
     }
 
     /**
      * Returns how many source nodes stream at the same time. A new node reads from one rack at a time, which usually
      * holds a third of the source nodes.
      */
-    private static int sending(DatacenterMigration move, int atOnce) {
-        int sources = Math.max(1, move.sourceNodes().size());
-        return Math.min(sources, atOnce * Math.max(1, sources / 3));
+    private static int countSendingNodes(DatacenterMigration migration, int concurrency) {
+        int sourceCount = Math.max(1, migration.sourceNodes().size());
+        return Math.min(sourceCount, concurrency * Math.max(1, sourceCount / 3));
     }
 
     /**
      * Returns the bytes per second that a source node sends: the inventory's throttle, or else the cluster's own limit,
      * or else {@code streamingRate}.
      */
-    private ByteSize sent(DatacenterMigration move) {
-        return move.throttle()
-                .or(() -> move.observed().flatMap(Topology::streamLimit))
-                .orElse(streamed);
+    private ByteSize sendRatePerNode(DatacenterMigration migration) {
+        return migration.throttle()
+                .or(() -> migration.observedTopology().flatMap(Topology::streamLimit))
+                .orElse(streamingRate);
     }
 
     /** Returns a sentence that explains the result of {@link #estimateRebuild}. */
-    public String reckoned(DatacenterMigration move) {
-        int sending = sending(move, rebuiltAtOnce(move));
-        return "The expected duration follows from the data of " + move.source() + ": at most " + move.data()
-                + ", sent by " + sending + " of " + move.sourceNodes().size() + " nodes at a time, each at "
-                + sent(move)
+    public String explainRebuildEstimate(DatacenterMigration migration) {
+        int sendingNodes = countSendingNodes(migration, chooseRebuildConcurrency(migration));
+        return "The expected duration follows from the data of " + migration.source() + ": at most " + migration.estimateDataSize()
+                + ", sent by " + sendingNodes + " of " + migration.sourceNodes().size() + " nodes at a time, each at "
+                + sendRatePerNode(migration)
                 + " a second.";
     }
 
@@ -94,68 +94,68 @@ public record WorkRates(
      * Estimates the time in which the source nodes, working in parallel, build Merkle trees of all their data. It adds
      * 50 %, because nodes wait for other replicas of the same ranges.
      */
-    public Duration comparison(DatacenterMigration move) {
-        Duration reading = seconds(comparedByEach(move), compared);
-        return rounded(longer(SHORTEST_COMPARISON, reading.multipliedBy(3).dividedBy(2)));
+    public Duration estimateComparison(DatacenterMigration migration) {
+        Duration readDuration = computeTransferTime(bytesPerSourceNode(migration), validationRate);
+        return roundLongDuration(max(MIN_COMPARISON_DURATION, readDuration.multipliedBy(3).dividedBy(2)));
     }
 
     /**
      * Estimates the comparison that precedes the removal of the source datacenter. It covers only what the first
      * comparison left open, which is usually very little.
      */
-    public Duration secondComparison(DatacenterMigration move) {
-        return rounded(longer(SHORTEST_COMPARISON, comparison(move).dividedBy(20)));
+    public Duration estimateSecondComparison(DatacenterMigration migration) {
+        return roundLongDuration(max(MIN_COMPARISON_DURATION, estimateComparison(migration).dividedBy(20)));
     }
 
     /** Estimates the time to read all SSTables once, which is faster than building Merkle trees of their rows. */
-    public Duration fileCheck(DatacenterMigration move) {
-        return rounded(longer(SHORTEST_REBUILD, seconds(comparedByEach(move), new ByteSize(4 * compared.bytes()))));
+    public Duration estimateFileCheck(DatacenterMigration migration) {
+        return roundLongDuration(max(MIN_REBUILD_DURATION, computeTransferTime(bytesPerSourceNode(migration), new ByteSize(4 * validationRate.bytes()))));
     }
 
     /** Returns a sentence that explains the result of {@link #estimateComparison}. */
-    public String comparisonReckoned(DatacenterMigration move) {
-        long bytes = comparedByEach(move);
+    public String explainComparisonEstimate(DatacenterMigration migration) {
+        long bytes = bytesPerSourceNode(migration);
         return bytes == 0
                 ? "How long it takes depends on the data, whose size is not known yet."
-                : "Expected time: each node reads " + new ByteSize(bytes) + " at " + compared
+                : "Expected time: each node reads " + new ByteSize(bytes) + " at " + validationRate
                         + " a second, and half as long again for waiting for other nodes.";
     }
 
-    private static long comparedByEach(DatacenterMigration move) {
-        return dividedUp(move.data().bytes(), Math.max(1, move.sourceNodes().size()));
+    private static long bytesPerSourceNode(DatacenterMigration migration) {
+        return divideRoundingUp(migration.estimateDataSize().bytes(), Math.max(1, migration.sourceNodes().size()));
     }
 
     /** Estimates the repair of an almost empty keyspace, such as system_auth. */
-    public Duration smallRepair() {
-        return SHORTEST_COMPARISON.multipliedBy(2);
+    public Duration estimateSmallRepair() {
+        return MIN_COMPARISON_DURATION.multipliedBy(2);
     }
 
     /**
      * Estimates the time from the first replication change until the new datacenter is verified. A replica may miss a
      * deletion for this long.
      */
-    Duration catchUp(DatacenterMigration move) {
+    Duration estimateCatchUp(DatacenterMigration migration) {
         return schemaChange
-                .multipliedBy(move.keyspaces().size())
-                .plus(smallRepair())
-                .plus(rebuild(move))
-                .plus(comparison(move));
+                .multipliedBy(migration.keyspaces().size())
+                .plus(estimateSmallRepair())
+                .plus(estimateRebuild(migration))
+                .plus(estimateComparison(migration));
     }
 
-    private static Duration seconds(long bytes, ByteSize perSecond) {
-        return Duration.ofSeconds(dividedUp(bytes, perSecond.bytes()));
+    private static Duration computeTransferTime(long bytes, ByteSize perSecond) {
+        return Duration.ofSeconds(divideRoundingUp(bytes, perSecond.bytes()));
     }
 
-    private static long dividedUp(long amount, long by) {
-        return (amount + by - 1) / by;
+    private static long divideRoundingUp(long dividend, long divisor) {
+        return (dividend + divisor - 1) / divisor;
     }
 
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? other : one;
+    private static Duration max(Duration first, Duration second) {
+        return first.compareTo(second) < 0 ? second : first;
     }
 
-    private static Duration rounded(Duration duration) {
-        long minutes = dividedUp(duration.toSeconds(), 60);
+    private static Duration roundLongDuration(Duration duration) {
+        long minutes = divideRoundingUp(duration.toSeconds(), 60);
         return minutes < 60 ? duration : Duration.ofMinutes(minutes);
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.cassandra.reaper;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 @Singleton
 public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
-    private final PausedReaper paused;
+    private final CassandraConnections connections;
+    private final ReaperPauseLeases reaperLeases;
 
-    PauseRepairsHandler(CassandraConnections links, PausedReaper paused) {
-        this.links = links;
-        this.paused = paused;
+    PauseRepairsHandler(CassandraConnections connections, ReaperPauseLeases reaperLeases) {
+        this.connections = connections;
+        this.reaperLeases = reaperLeases;
     }
 
     @Override
@@ -39,33 +39,33 @@ public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs>
 
     @Override
     public Outcome advance(PauseRepairs step, StepContext context) {
-        Optional<Reaper> reaper = paused.of(context.cluster());
+        Optional<ReaperClient> reaper = reaperLeases.connectToSourceReaper(context.cluster());
         if (reaper.isEmpty()) {
             return Outcome.done("The inventory names no Reaper any more: nothing was paused");
         }
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
-        Optional<String> name = reaper.get().cluster(ring.clusterName());
-        if (name.isEmpty()) {
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
+        Optional<String> reaperClusterName = reaper.get().findClusterName(ring.clusterName());
+        if (reaperClusterName.isEmpty()) {
             return Outcome.done("Reaper does not know the cluster " + ring.clusterName() + ": nothing was paused");
         }
-        int now = paused.pause(context.cluster(), context.run(), reaper.get(), name.get());
-        String repairing = repairing(link, ring);
-        if (!repairing.isEmpty()) {
-            return Outcome.waiting("Reaper is paused. Its last parts of a repair still run: " + repairing, LOOK_AGAIN);
+        int pausedCount = reaperLeases.pauseActiveJobs(context.cluster(), context.run(), reaper.get(), reaperClusterName.get());
+        String runningRepairs = describeRunningRepairs(clusterConnections, ring);
+        if (!runningRepairs.isEmpty()) {
+            return Outcome.waiting("Reaper is paused. Its last parts of a repair still run: " + runningRepairs, POLL_INTERVAL);
         }
-        return now > 0
+        return pausedCount > 0
                 ? Outcome.waiting(
-                        "Reaper was paused (" + Plurals.format(now, "schedule or repair", "schedules and repairs") + ")",
-                        LOOK_AGAIN)
-                : Outcome.done("All schedules and repairs of Reaper for " + name.get()
+                        "Reaper was paused (" + Plurals.format(pausedCount, "schedule or repair", "schedules and repairs") + ")",
+                        POLL_INTERVAL)
+                : Outcome.done("All schedules and repairs of Reaper for " + reaperClusterName.get()
                         + " are paused, and no node coordinates a repair");
     }
 
-    private String repairing(ClusterConnections link, Ring ring) {
-        return NodeAnswers.ask(
-                        ring.addresses(), address -> new NodeViews(link.cql(address)).repairing(), links.threads())
-                .given()
+    private String describeRunningRepairs(ClusterConnections clusterConnections, Ring ring) {
+        return NodeResponses.queryAll(
+                        ring.addresses(), address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(), connections.executor())
+                .results()
                 .entrySet()
                 .stream()
                 .filter(node -> !node.getValue().isEmpty())

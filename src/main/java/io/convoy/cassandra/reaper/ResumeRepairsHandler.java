@@ -23,14 +23,14 @@ import java.util.Set;
 @Singleton
 public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepairs> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
-    private final PausedReaper paused;
+    private final CassandraConnections connections;
+    private final ReaperPauseLeases reaperLeases;
 
-    ResumeRepairsHandler(CassandraConnections links, PausedReaper paused) {
-        this.links = links;
-        this.paused = paused;
+    ResumeRepairsHandler(CassandraConnections connections, ReaperPauseLeases reaperLeases) {
+        this.connections = connections;
+        this.reaperLeases = reaperLeases;
     }
 
     @Override
@@ -40,37 +40,37 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
 
     @Override
     public Outcome advance(ResumeRepairs step, StepContext context) {
-        Optional<Reaper> reaper = context.direction() == RunState.Direction.FORWARD
-                ? paused.afterTheMove(context.cluster())
-                : paused.of(context.cluster());
+        Optional<ReaperClient> reaper = context.direction() == RunState.Direction.FORWARD
+                ? reaperLeases.connectToReaperAfterMigration(context.cluster())
+                : reaperLeases.connectToSourceReaper(context.cluster());
         if (reaper.isEmpty()) {
             return Outcome.done(
                     "The inventory names no Reaper any more. If Convoy has paused its schedules, resume them there");
         }
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
-        Optional<String> name = reaper.get().cluster(ring.clusterName());
-        if (name.isEmpty()) {
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
+        Optional<String> reaperClusterName = reaper.get().findClusterName(ring.clusterName());
+        if (reaperClusterName.isEmpty()) {
             return Outcome.done("Reaper does not know the cluster " + ring.clusterName());
         }
-        Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
-        Optional<String> node = ring.in(step.datacenter()).stream()
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
+        Optional<String> seedHost = ring.peersIn(step.datacenter()).stream()
                 .map(Peer::address)
-                .filter(live::contains)
+                .filter(liveNodes::contains)
                 .findFirst();
-        if (node.isEmpty()) {
-            return Outcome.waiting("No node of " + step.datacenter() + " is up for Reaper to connect to", LOOK_AGAIN);
+        if (seedHost.isEmpty()) {
+            return Outcome.waiting("No node of " + step.datacenter() + " is up for Reaper to connect to", POLL_INTERVAL);
         }
-        int port = context.cluster()
+        int jmxPort = context.cluster()
                 .access()
                 .flatMap(Access::jmx)
                 .map(Access.Jmx::port)
                 .orElse(Access.Jmx.DEFAULT_PORT);
-        reaper.get().find(name.get(), node.get(), port);
-        int resumed = paused.resume(context.cluster(), reaper.get());
+        reaper.get().updateSeedHost(reaperClusterName.get(), seedHost.get(), jmxPort);
+        int resumedCount = reaperLeases.resumePausedJobs(context.cluster(), reaper.get());
         return Outcome.done(
-                "Reaper finds " + name.get() + " by " + node.get() + " of " + step.datacenter() + ", and "
-                        + Plurals.format(resumed, "schedule or repair goes on", "schedules and repairs go on"),
-                "Reaper lists " + reaper.get().atWork(name.get()).size() + " active schedules and running repairs");
+                "Reaper finds " + reaperClusterName.get() + " by " + seedHost.get() + " of " + step.datacenter() + ", and "
+                        + Plurals.format(resumedCount, "schedule or repair goes on", "schedules and repairs go on"),
+                "Reaper lists " + reaper.get().listActiveJobs(reaperClusterName.get()).size() + " active schedules and running repairs");
     }
 }

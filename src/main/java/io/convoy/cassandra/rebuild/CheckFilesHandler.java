@@ -2,13 +2,13 @@ package io.convoy.cassandra.rebuild;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
-import io.convoy.cassandra.model.Allowance;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
@@ -40,16 +40,16 @@ import java.util.stream.Collectors;
 @Singleton
 public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedFiles> {
 
-    private static final Duration BUDGET = Duration.ofSeconds(3);
-    private static final Duration SOON = Duration.ofMillis(300);
-    private static final Duration LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
+    private static final Duration ACTIVE_POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
-    private final Map<ClusterConnections, Map<String, FileCheck>> checks =
+    private final CassandraConnections connections;
+    private final Map<ClusterConnections, Map<String, NodeFileCheck>> checksByCluster =
             Collections.synchronizedMap(new WeakHashMap<>());
 
-    public CheckFilesHandler(CassandraConnections links) {
-        this.links = links;
+    public CheckFilesHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -64,110 +64,110 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
 
     @Override
     public Outcome advance(CheckFiles step, StepContext context, StepMemory<CheckedFiles> memory) {
-        ClusterConnections link = links.to(context.cluster());
-        Ring ring = Ring.of(link);
-        List<Peer> nodes = ring.in(step.datacenter());
+        ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+        Ring ring = Ring.of(clusterConnections);
+        List<Peer> nodes = ring.peersIn(step.datacenter());
         NavigableSet<String> keyspaces =
-                new TreeSet<>(Schema.replications(link.anyCql()).keySet());
+                new TreeSet<>(SchemaReader.readReplications(clusterConnections.connectToAnyNode()).keySet());
         keyspaces.retainAll(new HashSet<>(step.keyspaces()));
-        Map<String, String> upTo =
-                new TreeMap<>(memory.get().orElse(CheckedFiles.NONE).upTo());
-        Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
+        Map<String, String> lastCheckedByHostId =
+                new TreeMap<>(memory.get().orElse(CheckedFiles.NONE).lastCheckedByHostId());
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
 
-        Map<String, FileCheck.Stand> stands = goOn(link, nodes, keyspaces, upTo, live);
+        Map<String, NodeFileCheck.CheckStatus> statusByNode = advanceChecks(clusterConnections, nodes, keyspaces, lastCheckedByHostId, liveNodes);
         nodes.forEach(node -> {
-            FileCheck.Stand stand = stands.get(node.address());
-            if (stand != null) {
-                upTo.put(node.hostId(), stand.upTo());
+            NodeFileCheck.CheckStatus status = statusByNode.get(node.address());
+            if (status != null) {
+                lastCheckedByHostId.put(node.hostId(), status.lastChecked());
             }
         });
-        memory.set(new CheckedFiles(upTo));
-        return outcome(step, nodes, keyspaces, upTo, stands);
+        memory.set(new CheckedFiles(lastCheckedByHostId));
+        return decideOutcome(step, nodes, keyspaces, lastCheckedByHostId, statusByNode);
     }
 
     /** Advances the file checks on one rack at a time, so that the replicas in the other racks keep serving clients. */
-    private Map<String, FileCheck.Stand> goOn(
-            ClusterConnections link,
+    private Map<String, NodeFileCheck.CheckStatus> advanceChecks(
+            ClusterConnections clusterConnections,
             List<Peer> nodes,
             NavigableSet<String> keyspaces,
-            Map<String, String> upTo,
-            Set<String> live) {
-        Map<String, FileCheck> known = checks.computeIfAbsent(link, ignored -> new ConcurrentHashMap<>());
-        List<Peer> open = nodes.stream()
-                .filter(node -> live.contains(node.address()))
-                .filter(node -> keyspaces.higher(upTo.getOrDefault(node.hostId(), "")) != null)
+            Map<String, String> lastCheckedByHostId,
+            Set<String> liveNodes) {
+        Map<String, NodeFileCheck> checksByNode = checksByCluster.computeIfAbsent(clusterConnections, ignored -> new ConcurrentHashMap<>());
+        List<Peer> unfinishedNodes = nodes.stream()
+                .filter(node -> liveNodes.contains(node.address()))
+                .filter(node -> keyspaces.higher(lastCheckedByHostId.getOrDefault(node.hostId(), "")) != null)
                 .toList();
-        Allowance allowance = link.allowance(live, links.threads());
-        List<String> busy = nextRack(open).stream()
-                .limit(allowance.of(nodes.size()))
+        AdaptiveConcurrencyLimit concurrencyLimit = clusterConnections.updateConcurrencyLimit(liveNodes, connections.executor());
+        List<String> activeNodes = selectNextRack(unfinishedNodes).stream()
+                .limit(concurrencyLimit.scaleTo(nodes.size()))
                 .map(Peer::address)
                 .toList();
-        Map<String, String> from =
-                open.stream().collect(Collectors.toMap(Peer::address, node -> upTo.getOrDefault(node.hostId(), "")));
-        long deadline = System.nanoTime() + BUDGET.toNanos();
-        return NodeAnswers.ask(
-                        busy,
-                        address -> known.computeIfAbsent(
+        Map<String, String> lastCheckedByAddress =
+                unfinishedNodes.stream().collect(Collectors.toMap(Peer::address, node -> lastCheckedByHostId.getOrDefault(node.hostId(), "")));
+        long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
+        return NodeResponses.queryAll(
+                        activeNodes,
+                        address -> checksByNode.computeIfAbsent(
                                         address,
-                                        ignored -> new FileCheck(
-                                                () -> link.jmx(address),
-                                                () -> new NodeViews(link.cql(address)).checksFiles()))
-                                .goOn(from.getOrDefault(address, ""), keyspaces, !allowance.clientsWait(), deadline),
-                        links.threads())
-                .given();
+                                        ignored -> new NodeFileCheck(
+                                                () -> clusterConnections.storageService(address),
+                                                () -> new NodeLocalTables(clusterConnections.cqlNode(address)).isVerifyingFiles()))
+                                .advance(lastCheckedByAddress.getOrDefault(address, ""), keyspaces, !concurrencyLimit.isLatencyHigh(), deadline),
+                        connections.executor())
+                .results();
     }
 
     /** Returns the nodes of the first rack that still has files to check. */
-    static List<Peer> nextRack(List<Peer> open) {
-        Optional<String> rack = open.stream().map(Peer::rack).min(Comparator.naturalOrder());
-        return open.stream()
+    static List<Peer> selectNextRack(List<Peer> unfinishedNodes) {
+        Optional<String> rack = unfinishedNodes.stream().map(Peer::rack).min(Comparator.naturalOrder());
+        return unfinishedNodes.stream()
                 .filter(node -> rack.equals(Optional.of(node.rack())))
                 .toList();
     }
 
-    private static Outcome outcome(
+    private static Outcome decideOutcome(
             CheckFiles step,
             List<Peer> nodes,
             NavigableSet<String> keyspaces,
-            Map<String, String> upTo,
-            Map<String, FileCheck.Stand> stands) {
-        List<String> damaged = objections(stands, true);
-        List<String> unknown = objections(stands, false);
-        if (damaged.isEmpty() && !unknown.isEmpty()) {
+            Map<String, String> lastCheckedByHostId,
+            Map<String, NodeFileCheck.CheckStatus> statusByNode) {
+        List<String> damageReports = describeFailures(statusByNode, true);
+        List<String> transientFailures = describeFailures(statusByNode, false);
+        if (damageReports.isEmpty() && !transientFailures.isEmpty()) {
             return Outcome.retry("Files of " + step.datacenter() + " could not be checked: "
-                    + String.join("; ", unknown) + ". What was whole is not checked again");
+                    + String.join("; ", transientFailures) + ". What was whole is not checked again");
         }
-        if (!damaged.isEmpty()) {
+        if (!damageReports.isEmpty()) {
             return Outcome.giveUp("Files of " + step.datacenter() + " are damaged: "
-                    + String.join("; ", damaged)
+                    + String.join("; ", damageReports)
                     + ". None of them has been copied. On a node with a damaged file run 'nodetool scrub KEYSPACE"
                     + " TABLE', then 'nodetool repair --full KEYSPACE TABLE', which brings back what scrub had to"
                     + " leave out; then retry. What was whole is not checked again");
         }
-        long all = (long) nodes.size() * keyspaces.size();
-        long done = nodes.stream()
+        long totalChecks = (long) nodes.size() * keyspaces.size();
+        long completedChecks = nodes.stream()
                 .mapToLong(node -> keyspaces
-                        .headSet(upTo.getOrDefault(node.hostId(), ""), true)
+                        .headSet(lastCheckedByHostId.getOrDefault(node.hostId(), ""), true)
                         .size())
                 .sum();
-        if (done == all) {
+        if (completedChecks == totalChecks) {
             return Outcome.done("All files of " + Plurals.format(keyspaces.size(), "keyspace") + " on "
                     + Plurals.format(nodes.size(), "node") + " of " + step.datacenter()
                     + " have the checksums that were written with them");
         }
         return new Outcome.Waiting(
                 Progress.of(
-                        "Files of " + done + " of " + all + " keyspaces, counted on each node, have been checked",
-                        (double) done / all,
+                        "Files of " + completedChecks + " of " + totalChecks + " keyspaces, counted on each node, have been checked",
+                        (double) completedChecks / totalChecks,
                         List.of()),
-                stands.isEmpty() ? LATER : SOON);
+                statusByNode.isEmpty() ? IDLE_POLL_INTERVAL : ACTIVE_POLL_INTERVAL);
     }
 
-    private static List<String> objections(Map<String, FileCheck.Stand> stands, boolean lasting) {
-        return stands.entrySet().stream()
-                .flatMap(node -> node.getValue().objection().stream()
-                        .filter(objection -> objection.lasting() == lasting)
-                        .map(objection -> node.getKey() + ", " + objection.words()))
+    private static List<String> describeFailures(Map<String, NodeFileCheck.CheckStatus> statusByNode, boolean permanent) {
+        return statusByNode.entrySet().stream()
+                .flatMap(node -> node.getValue().failure().stream()
+                        .filter(failure -> failure.permanent() == permanent)
+                        .map(failure -> node.getKey() + ", " + failure.message()))
                 .toList();
     }
 }

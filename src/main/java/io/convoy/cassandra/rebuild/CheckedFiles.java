@@ -1,5 +1,6 @@
 package io.convoy.cassandra.rebuild;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Map;
 
 /**
@@ -7,11 +8,11 @@ import java.util.Map;
  *
  * @param lastCheckedByHostId for each node, the last keyspace in name order whose files were found intact
  */
-record CheckedFiles(Map<String, String> upTo) {
+record CheckedFiles(@JsonProperty("upTo") Map<String, String> lastCheckedByHostId) {
 
     static final CheckedFiles NONE = new CheckedFiles(Map.of());
 
     CheckedFiles {
-        upTo = Map.copyOf(upTo);
+        lastCheckedByHostId = Map.copyOf(lastCheckedByHostId);
     }
 }

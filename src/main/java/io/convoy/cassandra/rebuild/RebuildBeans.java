@@ -9,7 +9,7 @@ final class RebuildBeans {
 
     @Produces
     @Singleton
-    RebuildSettings settings(RebuildConfig config) {
-        return config.settings();
+    RebuildSettings createSettings(RebuildConfig config) {
+        return config.toSettings();
     }
 }

@@ -20,8 +20,8 @@ interface RebuildConfig {
     @WithDefault("10m")
     Duration stall();
 
-    default RebuildSettings settings() {
+    default RebuildSettings toSettings() {
         return new RebuildSettings(
-                ByteSize.parse(callSize()), stall(), RebuildSettings.USUAL.budget(), RebuildSettings.USUAL.failures());
+                ByteSize.parse(callSize()), stall(), RebuildSettings.DEFAULT.pollBudget(), RebuildSettings.DEFAULT.maxConsecutiveFailures());
     }
 }

@@ -1,13 +1,13 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.leases.SendingPace;
+import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.model.Allowance;
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.streams.CallSchedule;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.execution.run.Outcome;
@@ -44,17 +44,17 @@ import java.util.function.Function;
 @Singleton
 public final class RebuildHandler implements StepHandler<RebuildDatacenter, RebuildMemory> {
 
-    private static final Duration LOOK_LATER = Duration.ofSeconds(3);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
     private final RebuildSettings settings;
-    private final SendingPace pace;
-    private final Map<ClusterConnections, KnownRing> rings = Collections.synchronizedMap(new WeakHashMap<>());
+    private final RebuildStreamThrottle streamThrottle;
+    private final Map<ClusterConnections, RebuildClusterCache> cachesByCluster = Collections.synchronizedMap(new WeakHashMap<>());
 
-    public RebuildHandler(CassandraConnections links, RebuildSettings settings, SendingPace pace) {
-        this.links = links;
+    public RebuildHandler(CassandraConnections connections, RebuildSettings settings, RebuildStreamThrottle streamThrottle) {
+        this.connections = connections;
         this.settings = settings;
-        this.pace = pace;
+        this.streamThrottle = streamThrottle;
     }
 
     @Override
@@ -70,23 +70,23 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     @Override
     public Outcome advance(RebuildDatacenter step, StepContext context, StepMemory<RebuildMemory> memory) {
         try {
-            ClusterConnections link = links.to(context.cluster());
-            KnownRing ring = rings.computeIfAbsent(link, ignored -> new KnownRing());
-            Outcome outcome = look(step, link, ring, context, memory);
+            ClusterConnections clusterConnections = connections.forCluster(context.cluster());
+            RebuildClusterCache cache = cachesByCluster.computeIfAbsent(clusterConnections, ignored -> new RebuildClusterCache());
+            Outcome outcome = pollRebuild(step, clusterConnections, cache, context, memory);
             if (!isFinal(outcome)) {
                 return outcome;
             }
             // A final outcome must not rest on a cached ring, so poll once more with a fresh one.
-            ring.doubt();
-            Outcome last = look(step, link, ring, context, memory);
-            if (isFinal(last)) {
-                pace.giveBack(context.cluster());
+            cache.invalidateRing();
+            Outcome confirmedOutcome = pollRebuild(step, clusterConnections, cache, context, memory);
+            if (isFinal(confirmedOutcome)) {
+                streamThrottle.restoreAllSettings(context.cluster());
             }
-            return last;
+            return confirmedOutcome;
         } catch (UnreachableException | UnreachableClusterException e) {
             return Outcome.waiting(
                     "Convoy cannot observe the cluster; its rebuilds continue meanwhile: " + e.getMessage(),
-                    LOOK_LATER);
+                    RETRY_INTERVAL);
         }
     }
 
@@ -94,37 +94,37 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         return outcome instanceof Outcome.Done || (outcome instanceof Outcome.Failed failed && !failed.retryable());
     }
 
-    private Outcome look(
+    private Outcome pollRebuild(
             RebuildDatacenter step,
-            ClusterConnections link,
-            KnownRing ring,
+            ClusterConnections clusterConnections,
+            RebuildClusterCache cache,
             StepContext context,
             StepMemory<RebuildMemory> memory) {
         Instant now = context.now();
-        RebuildSnapshot scene = RebuildSnapshot.look(link, step, ring);
-        if (scene.obstacle().isPresent()) {
+        RebuildSnapshot snapshot = RebuildSnapshot.read(clusterConnections, step, cache);
+        if (snapshot.obstacle().isPresent()) {
             return Outcome.giveUp("Rebuild of " + step.datacenter() + " from " + step.source() + " is not possible: "
-                    + scene.obstacle().get());
+                    + snapshot.obstacle().get());
         }
         RebuildState state =
-                new RebuildState(scene.keyspaces(), memory.get().orElse(RebuildMemory.NOTHING), scene.hostIds());
-        RebuildPlan plan = plan(scene, state);
-        Set<String> busy = plan.isComplete() && state.open().isEmpty()
+                new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
+        RebuildPlan plan = planRemainingWork(snapshot, state);
+        Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()
                 ? Set.of()
-                : state.busy(plan, scene.live(), nodesAtOnce(step, link, scene, context), now);
-        NodeAnswers<NodeRebuild.Report> reports =
-                NodeAnswers.ask(busy, goOn(step, link, ring, state, schedule(plan, state), now), links.threads());
-        reports.given().forEach((target, report) -> state.learn(target, report, now));
-        boolean further = reports.given().values().stream()
-                .anyMatch(report -> !report.done().isEmpty());
-        Outcome outcome = new RebuildOutcome(
-                        scene,
+                : state.selectActiveNodes(plan, snapshot.liveNodes(), adaptToClientLatency(step, clusterConnections, snapshot, context), now);
+        NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports =
+                NodeResponses.queryAll(activeNodes, createNodeTask(step, clusterConnections, cache, state, createSchedule(plan, state), now), connections.executor());
+        reports.results().forEach((target, report) -> state.applyReport(target, report, now));
+        boolean anyCallCompleted = reports.results().values().stream()
+                .anyMatch(report -> !report.completedCalls().isEmpty());
+        Outcome outcome = new RebuildPollResult(
+                        snapshot,
                         state,
-                        further ? plan(scene, state) : plan,
+                        anyCallCompleted ? planRemainingWork(snapshot, state) : plan,
                         reports,
-                        ring.backlogs().behind(busy))
-                .outcome(step, settings, now);
-        memory.set(outcome instanceof Outcome.Failed ? state.memory().withoutTroubles() : state.memory());
+                        cache.backlogMonitor().findBackloggedNodes(activeNodes))
+                .toOutcome(step, settings, now);
+        memory.set(outcome instanceof Outcome.Failed ? state.toMemory().withoutFailures() : state.toMemory());
         return outcome;
     }
 
@@ -132,37 +132,37 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
      * Adapts the source nodes' stream throughput to the clients' latency, and returns how many nodes may rebuild at
      * once at that latency.
      */
-    private int nodesAtOnce(
-            RebuildDatacenter step, ClusterConnections link, RebuildSnapshot scene, StepContext context) {
-        Allowance allowance = link.allowance(scene.coordinators(), links.threads());
-        pace.keep(context.cluster(), context.run(), scene.available(), step.bytesPerSecond(), allowance);
-        return allowance.of(step.concurrency());
+    private int adaptToClientLatency(
+            RebuildDatacenter step, ClusterConnections clusterConnections, RebuildSnapshot snapshot, StepContext context) {
+        AdaptiveConcurrencyLimit concurrencyLimit = clusterConnections.updateConcurrencyLimit(snapshot.sampleCoordinators(), connections.executor());
+        streamThrottle.applyLimits(context.cluster(), context.run(), snapshot.liveSources(), step.bytesPerSecond(), concurrencyLimit);
+        return concurrencyLimit.scaleTo(step.concurrency());
     }
 
-    private CallSchedule schedule(RebuildPlan plan, RebuildState state) {
+    private CallSchedule createSchedule(RebuildPlan plan, RebuildState state) {
         return new CallSchedule(
                 plan, state.ledger(), state.openCalls(), settings.callSize().bytes());
     }
 
-    private Function<String, NodeRebuild.Report> goOn(
+    private Function<String, NodeRebuildRunner.NodeRebuildReport> createNodeTask(
             RebuildDatacenter step,
-            ClusterConnections link,
-            KnownRing ring,
+            ClusterConnections clusterConnections,
+            RebuildClusterCache cache,
             RebuildState state,
             CallSchedule schedule,
             Instant now) {
-        CallsUnderway underway = ring.underway();
-        return target -> new NodeRebuild(link.jmx(target), new NodeViews(link.cql(target)), step.source(), underway)
+        RebuildCallTracker callTracker = cache.callTracker();
+        return target -> new NodeRebuildRunner(clusterConnections.storageService(target), new NodeLocalTables(clusterConnections.cqlNode(target)), step.source(), callTracker)
                 .advance(
-                        Optional.ofNullable(state.open().get(target)),
-                        () -> state.mayBegin(target, now) && ring.backlogs().allowMore(link.jmxNode(target), now)
-                                ? schedule.next(target)
+                        Optional.ofNullable(state.openCallsByNode().get(target)),
+                        () -> state.canStartCall(target, now) && cache.backlogMonitor().canStartCall(clusterConnections.jmxNode(target), now)
+                                ? schedule.nextCall(target)
                                 : Optional.empty(),
                         now,
-                        settings.budget());
+                        settings.pollBudget());
     }
 
-    private static RebuildPlan plan(RebuildSnapshot scene, RebuildState state) {
-        return RebuildPlan.of(scene.keyspaces(), state.ledger(), scene.available());
+    private static RebuildPlan planRemainingWork(RebuildSnapshot snapshot, RebuildState state) {
+        return RebuildPlan.of(snapshot.keyspaces(), state.ledger(), snapshot.liveSources());
     }
 }

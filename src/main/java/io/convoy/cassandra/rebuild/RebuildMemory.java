@@ -1,7 +1,7 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.link.NodeTrouble;
-import io.convoy.cassandra.streams.WrittenRanges;
+import io.convoy.cassandra.link.NodeBackoff;
+import io.convoy.cassandra.streams.StoredStreamedRanges;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  * @param calls the calls that have started and not yet ended
  */
 record RebuildMemory(
-        List<Streamed> streamed,
-        Map<String, NodeTrouble> troubles,
-        Optional<WrittenRanges> ranges,
-        Optional<List<Call>> calls) {
+        List<LegacyStreamedRanges> streamed,
+        Map<String, NodeBackoff> troubles,
+        Optional<StoredStreamedRanges> ranges,
+        Optional<List<StoredCall>> calls) {
 
-    static final RebuildMemory NOTHING = new RebuildMemory(List.of(), Map.of(), Optional.empty(), Optional.empty());
+    static final RebuildMemory EMPTY = new RebuildMemory(List.of(), Map.of(), Optional.empty(), Optional.empty());
 
     /**
      * The ranges that one new node has streamed from one source node, in the format of older Convoy versions.
@@ -32,7 +32,7 @@ record RebuildMemory(
      * @param ring identifies the ranges that the keyspace had at the time
      * @param ranges the streamed ranges, encoded as a bit set
      */
-    record Streamed(String target, String hostId, String keyspace, String source, String ring, String ranges) {
+    record LegacyStreamedRanges(String target, String hostId, String keyspace, String source, String ring, String ranges) {
 
         Stream<String> keyspaces() {
             return Stream.of(keyspace.split(",", -1));
@@ -47,7 +47,7 @@ record RebuildMemory(
      * @param received the bytes received as of the last poll
      * @param moved the time, by Convoy's clock, at which the call last made progress
      */
-    record Call(
+    record StoredCall(
             String target, String keyspace, Map<String, String> reads, Instant cleared, long received, Instant moved) {}
 
     RebuildMemory {
@@ -57,7 +57,7 @@ record RebuildMemory(
     }
 
     /** Returns this memory without the recorded failures, so that a retry of the step tries every node again. */
-    RebuildMemory withoutTroubles() {
+    RebuildMemory withoutFailures() {
         return new RebuildMemory(streamed, Map.of(), ranges, calls);
     }
 }

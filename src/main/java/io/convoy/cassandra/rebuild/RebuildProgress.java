@@ -13,64 +13,64 @@ import java.util.OptionalDouble;
 final class RebuildProgress {
 
     private final RebuildPlan plan;
-    private final RebuildSnapshot scene;
-    private final Map<String, NodeRebuild.Report> reports;
-    private final Map<String, String> silent;
+    private final RebuildSnapshot snapshot;
+    private final Map<String, NodeRebuildRunner.NodeRebuildReport> reports;
+    private final Map<String, String> unreachableNodes;
 
     RebuildProgress(
             RebuildPlan plan,
-            RebuildSnapshot scene,
-            Map<String, NodeRebuild.Report> reports,
-            Map<String, String> silent) {
+            RebuildSnapshot snapshot,
+            Map<String, NodeRebuildRunner.NodeRebuildReport> reports,
+            Map<String, String> unreachableNodes) {
         this.plan = plan;
-        this.scene = scene;
+        this.snapshot = snapshot;
         this.reports = reports;
-        this.silent = silent;
+        this.unreachableNodes = unreachableNodes;
     }
 
-    Progress progress() {
+    Progress toProgress() {
         List<Progress.Part> parts = new ArrayList<>();
-        double all = 0;
-        double left = 0;
-        int complete = 0;
-        for (String target : scene.hostIds().keySet()) {
-            RebuildPlan.Amount ofTarget = plan.all(target);
-            RebuildPlan.Amount still = plan.left(target);
-            double leftOfTarget = Math.max(0, still.bytes() - streaming(target));
-            all += ofTarget.bytes();
-            left += leftOfTarget;
-            complete += still.reads() == 0 ? 1 : 0;
+        double totalBytes = 0;
+        double remainingBytes = 0;
+        int completeNodes = 0;
+        for (String target : snapshot.hostIds().keySet()) {
+            RebuildPlan.ReadVolume nodeTotal = plan.totalVolume(target);
+            RebuildPlan.ReadVolume nodeRemaining = plan.remainingVolume(target);
+            double nodeRemainingBytes = Math.max(0, nodeRemaining.bytes() - bytesOfRunningStreams(target));
+            totalBytes += nodeTotal.bytes();
+            remainingBytes += nodeRemainingBytes;
+            completeNodes += nodeRemaining.reads() == 0 ? 1 : 0;
             parts.add(new Progress.Part(
                     target,
-                    detail(target, ofTarget.reads(), still.reads()),
-                    OptionalDouble.of(done(ofTarget.bytes(), leftOfTarget))));
+                    describeNode(target, nodeTotal.reads(), nodeRemaining.reads()),
+                    OptionalDouble.of(computeFractionDone(nodeTotal.bytes(), nodeRemainingBytes))));
         }
-        String detail = complete + " of " + scene.hostIds().size() + " nodes have every range";
-        return Progress.of(detail, done(all, left), parts);
+        String detail = completeNodes + " of " + snapshot.hostIds().size() + " nodes have every range";
+        return Progress.of(detail, computeFractionDone(totalBytes, remainingBytes), parts);
     }
 
-    private String detail(String target, long all, long left) {
-        if (silent.containsKey(target)) {
+    private String describeNode(String target, long totalRanges, long remainingRanges) {
+        if (unreachableNodes.containsKey(target)) {
             return "does not answer; its unfinished ranges are streamed again when it is back";
         }
-        String ranges = all - left + " of " + all + " ranges";
-        return open(target)
-                .map(open -> ranges + ", streams " + open.call() + ", " + new ByteSize(open.received()) + " so far")
-                .orElse(ranges);
+        String rangesText = totalRanges - remainingRanges + " of " + totalRanges + " ranges";
+        return findOpenCall(target)
+                .map(openCall -> rangesText + ", streams " + openCall.call() + ", " + new ByteSize(openCall.receivedBytes()) + " so far")
+                .orElse(rangesText);
     }
 
-    private double streaming(String target) {
+    private double bytesOfRunningStreams(String target) {
         return Optional.ofNullable(reports.get(target)).stream()
-                .flatMap(report -> report.streams().stream())
+                .flatMap(report -> report.runningStreams().stream())
                 .mapToDouble(stream -> stream.bytes().received())
                 .sum();
     }
 
-    private Optional<OpenCall> open(String target) {
-        return Optional.ofNullable(reports.get(target)).flatMap(NodeRebuild.Report::open);
+    private Optional<OpenRebuildCall> findOpenCall(String target) {
+        return Optional.ofNullable(reports.get(target)).flatMap(NodeRebuildRunner.NodeRebuildReport::openCall);
     }
 
-    private static double done(double all, double left) {
-        return all == 0 ? 1 : (all - left) / all;
+    private static double computeFractionDone(double total, double remaining) {
+        return total == 0 ? 1 : (total - remaining) / total;
     }
 }

@@ -6,9 +6,9 @@ import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.Schema;
-import io.convoy.cassandra.streams.KeyspaceCopy;
-import io.convoy.cassandra.streams.Sides;
+import io.convoy.cassandra.ring.SchemaReader;
+import io.convoy.cassandra.streams.KeyspaceToRebuild;
+import io.convoy.cassandra.streams.RebuildNodes;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.Replication;
 import java.util.ArrayList;
@@ -34,105 +34,105 @@ import java.util.stream.Stream;
  * @param obstacle the reason why a rebuild is impossible in this state, if there is one
  */
 record RebuildSnapshot(
-        Sides sides,
-        List<KeyspaceCopy> keyspaces,
-        Set<String> live,
+        RebuildNodes nodes,
+        List<KeyspaceToRebuild> keyspaces,
+        Set<String> liveNodes,
         Map<String, String> hostIds,
         Optional<String> obstacle) {
 
-    private static final int ENOUGH = 24;
+    private static final int MAX_SAMPLED_COORDINATORS = 24;
 
-    static RebuildSnapshot look(ClusterConnections link, RebuildDatacenter step, KnownRing known) {
-        Ring ring = known.latest(link);
-        Sides sides = new Sides(addresses(ring, step.source()), addresses(ring, step.datacenter()), racks(ring));
-        StorageService jmx = anyJmx(link, sides);
-        Map<String, Replication> replications = Schema.allReplications(link.anyCql());
+    static RebuildSnapshot read(ClusterConnections clusterConnections, RebuildDatacenter step, RebuildClusterCache cache) {
+        Ring ring = cache.getRing(clusterConnections);
+        RebuildNodes nodes = new RebuildNodes(addressesIn(ring, step.source()), addressesIn(ring, step.datacenter()), racksByAddress(ring));
+        StorageService jmx = connectToAnyNode(clusterConnections, nodes);
+        Map<String, Replication> replications = SchemaReader.readAllReplications(clusterConnections.connectToAnyNode());
         // A keyspace that was dropped before the schema freeze has nothing to rebuild.
-        List<String> names =
+        List<String> keyspaceNames =
                 step.keyspaces().stream().filter(replications::containsKey).toList();
-        Map<Replication, List<OwnedRange>> ranges = new HashMap<>();
-        List<KeyspaceCopy> copies = new ArrayList<>();
-        for (String name : names) {
+        Map<Replication, List<OwnedRange>> rangesByReplication = new HashMap<>();
+        List<KeyspaceToRebuild> copies = new ArrayList<>();
+        for (String name : keyspaceNames) {
             Replication replication = replicationOf(name, replications);
             // Listing the ranges of a large ring is expensive for a node, and keyspaces with the same replication have
             // the same ranges.
-            List<OwnedRange> alike = ranges.computeIfAbsent(replication, ignored -> link.ranges()
-                    .of(name, replication, ring.fingerprint(), jmx)
+            List<OwnedRange> ownedRanges = rangesByReplication.computeIfAbsent(replication, ignored -> clusterConnections.rangeCache()
+                    .getOrLoad(name, replication, ring.fingerprint(), jmx)
                     .ranges());
-            copies.add(new KeyspaceCopy(
-                    name, known.usual(step, replication, alike, sides), known.bytes(name, link, jmx.address())));
+            copies.add(new KeyspaceToRebuild(
+                    name, cache.getDefaultAssignment(step, replication, ownedRanges, nodes), cache.getKeyspaceBytes(name, clusterConnections, jmx.address())));
         }
         return new RebuildSnapshot(
-                sides,
+                nodes,
                 copies,
                 Set.copyOf(jmx.liveNodes()),
-                hostIds(ring, step.datacenter()),
+                hostIdsByAddress(ring, step.datacenter()),
                 Stream.concat(
-                                missing(sides, step),
-                                names.stream().flatMap(name -> missing(name, replicationOf(name, replications), step)))
+                                findEmptyDatacenters(nodes, step),
+                                keyspaceNames.stream().flatMap(name -> findMissingReplicas(name, replicationOf(name, replications), step)))
                         .findFirst());
     }
 
     /** Returns the source nodes that are up. */
-    Set<String> available() {
-        return sides.sources().stream().filter(live::contains).collect(Collectors.toSet());
+    Set<String> liveSources() {
+        return nodes.sources().stream().filter(liveNodes::contains).collect(Collectors.toSet());
     }
 
     /** Returns a sample of the nodes that currently serve clients, large enough to measure the clients' latency. */
-    List<String> coordinators() {
-        List<String> all = new ArrayList<>(new TreeSet<>(available()));
-        int apart = 1 + all.size() / ENOUGH;
-        return IntStream.range(0, all.size())
-                .filter(place -> place % apart == 0)
-                .mapToObj(all::get)
+    List<String> sampleCoordinators() {
+        List<String> sources = new ArrayList<>(new TreeSet<>(liveSources()));
+        int stride = 1 + sources.size() / MAX_SAMPLED_COORDINATORS;
+        return IntStream.range(0, sources.size())
+                .filter(index -> index % stride == 0)
+                .mapToObj(sources::get)
                 .toList();
     }
 
-    private static Stream<String> missing(Sides sides, RebuildDatacenter step) {
+    private static Stream<String> findEmptyDatacenters(RebuildNodes nodes, RebuildDatacenter step) {
         return Stream.of(
-                        sides.sources().isEmpty() ? step.source() : "",
-                        sides.targets().isEmpty() ? step.datacenter() : "")
-                .filter(empty -> !empty.isEmpty())
-                .map(empty -> "datacenter " + empty + " has no node");
+                        nodes.sources().isEmpty() ? step.source() : "",
+                        nodes.targets().isEmpty() ? step.datacenter() : "")
+                .filter(datacenter -> !datacenter.isEmpty())
+                .map(datacenter -> "datacenter " + datacenter + " has no node");
     }
 
-    private static Replication replicationOf(String keyspace, Map<String, Replication> all) {
-        return all.getOrDefault(keyspace, Replication.perDatacenter(Map.of()));
+    private static Replication replicationOf(String keyspace, Map<String, Replication> replications) {
+        return replications.getOrDefault(keyspace, Replication.perDatacenter(Map.of()));
     }
 
-    private static Stream<String> missing(String keyspace, Replication replication, RebuildDatacenter step) {
+    private static Stream<String> findMissingReplicas(String keyspace, Replication replication, RebuildDatacenter step) {
         return Stream.of(step.source(), step.datacenter())
                 .filter(datacenter -> replication.replicasIn(datacenter) == 0)
                 .map(datacenter -> "keyspace " + keyspace + " has no replica in " + datacenter + " (" + replication
                         + "): Cassandra would stream nothing and report success");
     }
 
-    private static StorageService anyJmx(ClusterConnections link, Sides sides) {
-        List<String> silent = new ArrayList<>();
-        for (String address : Stream.of(sides.sources(), sides.targets())
-                .flatMap(side -> new TreeSet<>(side).stream())
+    private static StorageService connectToAnyNode(ClusterConnections clusterConnections, RebuildNodes nodes) {
+        List<String> failures = new ArrayList<>();
+        for (String address : Stream.of(nodes.sources(), nodes.targets())
+                .flatMap(addresses -> new TreeSet<>(addresses).stream())
                 .toList()) {
             try {
-                StorageService jmx = link.jmx(address);
+                StorageService jmx = clusterConnections.storageService(address);
                 jmx.operationMode();
                 return jmx;
             } catch (UnreachableException e) {
-                silent.add(String.valueOf(e.getMessage()));
+                failures.add(String.valueOf(e.getMessage()));
             }
         }
-        throw new UnreachableException("No node answers JMX: " + String.join("; ", silent));
+        throw new UnreachableException("No node answers JMX: " + String.join("; ", failures));
     }
 
-    private static Set<String> addresses(Ring ring, String datacenter) {
-        return ring.in(datacenter).stream().map(Peer::address).collect(Collectors.toSet());
+    private static Set<String> addressesIn(Ring ring, String datacenter) {
+        return ring.peersIn(datacenter).stream().map(Peer::address).collect(Collectors.toSet());
     }
 
-    private static Map<String, String> hostIds(Ring ring, String datacenter) {
-        return ring.in(datacenter).stream()
-                .collect(Collectors.toMap(Peer::address, Peer::hostId, (one, other) -> other, TreeMap::new));
+    private static Map<String, String> hostIdsByAddress(Ring ring, String datacenter) {
+        return ring.peersIn(datacenter).stream()
+                .collect(Collectors.toMap(Peer::address, Peer::hostId, (first, second) -> second, TreeMap::new));
     }
 
-    private static Map<String, String> racks(Ring ring) {
+    private static Map<String, String> racksByAddress(Ring ring) {
         return ring.peers().stream().collect(Collectors.toMap(Peer::address, Peer::rack));
     }
 }

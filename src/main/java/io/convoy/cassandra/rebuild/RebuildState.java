@@ -1,11 +1,11 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.link.NodeTrouble;
-import io.convoy.cassandra.streams.KeyspaceCopy;
+import io.convoy.cassandra.link.NodeBackoff;
+import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.RebuildCall;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.cassandra.streams.StreamedRanges;
-import io.convoy.cassandra.streams.WrittenRanges;
+import io.convoy.cassandra.streams.StoredStreamedRanges;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -22,92 +22,92 @@ final class RebuildState {
 
     private final StreamedRanges ledger;
     private final Map<String, String> hostIds;
-    private final Map<String, OpenCall> open = new TreeMap<>();
-    private final Map<String, NodeTrouble> troubles;
+    private final Map<String, OpenRebuildCall> openCallsByNode = new TreeMap<>();
+    private final Map<String, NodeBackoff> failuresByNode;
 
     /**
      * Restores the state from the step memory.
      *
      * @param hostIds the host ids of the new nodes, by address; stored state of any other node is discarded
      */
-    RebuildState(List<KeyspaceCopy> keyspaces, RebuildMemory memory, Map<String, String> hostIds) {
-        WrittenRanges written = memory.ranges().orElseGet(() -> new WrittenRanges(Map.of(), Map.of()));
-        this.ledger = StreamedRanges.read(keyspaces, written, hostIds);
+    RebuildState(List<KeyspaceToRebuild> keyspaces, RebuildMemory memory, Map<String, String> hostIds) {
+        StoredStreamedRanges storedRanges = memory.ranges().orElseGet(() -> new StoredStreamedRanges(Map.of(), Map.of()));
+        this.ledger = StreamedRanges.restore(keyspaces, storedRanges, hostIds);
         this.hostIds = hostIds;
-        this.troubles = new HashMap<>(memory.troubles());
+        this.failuresByNode = new HashMap<>(memory.troubles());
         memory.streamed().stream()
-                .filter(old -> old.hostId().equals(hostIds.get(old.target())))
-                .forEach(this::takeOver);
-        memory.calls().orElse(List.of()).forEach(call -> ledger.call(
-                        call.target(), call.keyspace(), call.reads(), written)
-                .ifPresent(made ->
-                        open.put(call.target(), new OpenCall(made, call.cleared(), call.received(), call.moved()))));
-        troubles.keySet().retainAll(hostIds.keySet());
-        open.keySet().retainAll(hostIds.keySet());
+                .filter(legacy -> legacy.hostId().equals(hostIds.get(legacy.target())))
+                .forEach(this::importLegacyRanges);
+        memory.calls().orElse(List.of()).forEach(call -> ledger.decodeCall(
+                        call.target(), call.keyspace(), call.reads(), storedRanges)
+                .ifPresent(rebuildCall ->
+                        openCallsByNode.put(call.target(), new OpenRebuildCall(rebuildCall, call.cleared(), call.received(), call.moved()))));
+        failuresByNode.keySet().retainAll(hostIds.keySet());
+        openCallsByNode.keySet().retainAll(hostIds.keySet());
     }
 
-    private void takeOver(RebuildMemory.Streamed old) {
-        old.keyspaces()
-                .forEach(keyspace -> ledger.done(old.target(), keyspace, old.source(), old.ring(), old.ranges()));
+    private void importLegacyRanges(RebuildMemory.LegacyStreamedRanges legacy) {
+        legacy.keyspaces()
+                .forEach(keyspace -> ledger.recordLegacyRanges(legacy.target(), keyspace, legacy.source(), legacy.ring(), legacy.ranges()));
     }
 
     StreamedRanges ledger() {
         return ledger;
     }
 
-    Map<String, OpenCall> open() {
-        return Map.copyOf(open);
+    Map<String, OpenRebuildCall> openCallsByNode() {
+        return Map.copyOf(openCallsByNode);
     }
 
     List<RebuildCall> openCalls() {
-        return open.values().stream().map(OpenCall::call).toList();
+        return openCallsByNode.values().stream().map(OpenRebuildCall::call).toList();
     }
 
-    NodeTrouble trouble(String target) {
-        return troubles.getOrDefault(target, NodeTrouble.NONE);
+    NodeBackoff failuresOf(String target) {
+        return failuresByNode.getOrDefault(target, NodeBackoff.NONE);
     }
 
     /**
      * Selects the nodes to poll: all nodes with an open call, plus further incomplete nodes until {@code
      * maxActiveNodes} live nodes are working.
      */
-    Set<String> busy(RebuildPlan plan, Set<String> live, int most, Instant now) {
-        Set<String> busy = new TreeSet<>(open.keySet());
-        for (String target : plan.incomplete()) {
-            long working = busy.stream().filter(live::contains).count();
-            if (working < most && live.contains(target) && mayBegin(target, now)) {
-                busy.add(target);
+    Set<String> selectActiveNodes(RebuildPlan plan, Set<String> liveNodes, int maxActiveNodes, Instant now) {
+        Set<String> activeNodes = new TreeSet<>(openCallsByNode.keySet());
+        for (String target : plan.incompleteTargets()) {
+            long liveActiveCount = activeNodes.stream().filter(liveNodes::contains).count();
+            if (liveActiveCount < maxActiveNodes && liveNodes.contains(target) && canStartCall(target, now)) {
+                activeNodes.add(target);
             }
         }
-        return busy;
+        return activeNodes;
     }
 
     /** Returns whether the node may start another call. It may not during the backoff after a failed call. */
-    boolean mayBegin(String target, Instant now) {
-        return !trouble(target).again().isAfter(now);
+    boolean canStartCall(String target, Instant now) {
+        return !failuresOf(target).retryAt().isAfter(now);
     }
 
-    void learn(String target, NodeRebuild.Report report, Instant now) {
-        report.done().forEach(ledger::done);
-        open.remove(target);
-        report.open().ifPresent(call -> open.put(target, call));
-        if (!report.done().isEmpty()) {
-            troubles.remove(target);
+    void applyReport(String target, NodeRebuildRunner.NodeRebuildReport report, Instant now) {
+        report.completedCalls().forEach(ledger::recordCompleted);
+        openCallsByNode.remove(target);
+        report.openCall().ifPresent(call -> openCallsByNode.put(target, call));
+        if (!report.completedCalls().isEmpty()) {
+            failuresByNode.remove(target);
         }
-        report.failure().ifPresent(why -> troubles.put(target, trouble(target).and(why, now)));
+        report.failure().ifPresent(reason -> failuresByNode.put(target, failuresOf(target).withFailure(reason, now)));
     }
 
-    RebuildMemory memory() {
+    RebuildMemory toMemory() {
         return new RebuildMemory(
                 List.of(),
-                troubles,
-                java.util.Optional.of(ledger.written(hostIds)),
-                java.util.Optional.of(open.values().stream().map(this::written).toList()));
+                failuresByNode,
+                java.util.Optional.of(ledger.toStored(hostIds)),
+                java.util.Optional.of(openCallsByNode.values().stream().map(this::toStoredCall).toList()));
     }
 
-    private RebuildMemory.Call written(OpenCall open) {
-        RebuildCall call = open.call();
-        return new RebuildMemory.Call(
-                call.target(), call.keyspace(), ledger.written(call), open.cleared(), open.received(), open.moved());
+    private RebuildMemory.StoredCall toStoredCall(OpenRebuildCall openCall) {
+        RebuildCall call = openCall.call();
+        return new RebuildMemory.StoredCall(
+                call.target(), call.keyspace(), ledger.encodeCall(call), openCall.historyClearedAt(), openCall.receivedBytes(), openCall.lastProgressAt());
     }
 }

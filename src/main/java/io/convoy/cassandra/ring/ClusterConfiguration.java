@@ -1,6 +1,6 @@
 package io.convoy.cassandra.ring;
 
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import java.util.Collections;
 import java.util.List;
@@ -25,9 +25,9 @@ public record ClusterConfiguration(
         Map<String, EffectiveSettings> settings,
         Map<String, String> cqlFailures,
         Map<String, String> jmxFailures,
-        Map<String, Set<String>> limitedRoles,
+        Map<String, Set<String>> datacentersByRestrictedRole,
         Set<Long> tokens,
-        boolean ownPasswordMissing,
+        boolean convoyPasswordMissing,
         boolean defaultRoleMissing) {
 
     public static final ClusterConfiguration UNKNOWN =
@@ -37,12 +37,12 @@ public record ClusterConfiguration(
         settings = Map.copyOf(settings);
         cqlFailures = Map.copyOf(cqlFailures);
         jmxFailures = Map.copyOf(jmxFailures);
-        limitedRoles = Collections.unmodifiableMap(new TreeMap<>(limitedRoles));
+        datacentersByRestrictedRole = Collections.unmodifiableMap(new TreeMap<>(datacentersByRestrictedRole));
         tokens = Set.copyOf(tokens);
     }
 
     /** Returns the settings that most of these nodes have, or unknown settings if none of them answered. */
-    public EffectiveSettings commonSettings(List<Member> nodes) {
+    public EffectiveSettings commonSettings(List<RingMember> nodes) {
         return EffectiveSettings.commonOf(nodes.stream()
                 .map(node -> settings.get(node.address()))
                 .filter(Objects::nonNull)

@@ -15,35 +15,35 @@ import java.util.Set;
  * One node's gossip view of the cluster: which nodes are up, and how much data each stores. Nodes are identified by
  * address.
  */
-public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
+public record GossipView(Set<String> liveNodes, Map<String, ByteSize> loads) {
 
-    static final GossipView BLIND = new GossipView(Set.of(), Map.of());
+    static final GossipView UNKNOWN = new GossipView(Set.of(), Map.of());
 
     public GossipView {
-        live = Set.copyOf(live);
+        liveNodes = Set.copyOf(liveNodes);
         loads = Map.copyOf(loads);
     }
 
     static GossipView of(StorageService node) {
         Map<String, ByteSize> loads = new HashMap<>();
-        node.loads().forEach((address, load) -> loads.put(address, size(load)));
+        node.loadByAddress().forEach((address, load) -> loads.put(address, parseSize(load)));
         return new GossipView(Set.copyOf(node.liveNodes()), loads);
     }
 
     /** Reads the view of the first of these nodes that answers over JMX. The view is empty if none answers. */
-    public static GossipView ofAny(List<String> addresses, ClusterConnections link) {
+    public static GossipView readFromFirstReachable(List<String> addresses, ClusterConnections clusterConnections) {
         for (String address : addresses) {
-            Optional<GossipView> view = tryOf(address, link);
+            Optional<GossipView> view = tryRead(address, clusterConnections);
             if (view.isPresent()) {
                 return view.get();
             }
         }
-        return BLIND;
+        return UNKNOWN;
     }
 
-    private static Optional<GossipView> tryOf(String address, ClusterConnections link) {
+    private static Optional<GossipView> tryRead(String address, ClusterConnections clusterConnections) {
         try {
-            return Optional.of(of(link.jmx(address)));
+            return Optional.of(of(clusterConnections.storageService(address)));
         } catch (UnreachableException | NodeRefusedException e) {
             return Optional.empty();
         }
@@ -51,15 +51,15 @@ public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
 
     /** Returns whether any node answered over JMX. If none did, the empty view does not mean that nodes are down. */
     public boolean isKnown() {
-        return !live.isEmpty();
+        return !liveNodes.isEmpty();
     }
 
-    public ByteSize load(String address) {
+    public ByteSize loadOf(String address) {
         return loads.getOrDefault(address, new ByteSize(0));
     }
 
     // Parses a size as Cassandra prints it, such as "114.43 KiB" or "512 bytes".
-    private static ByteSize size(String text) {
+    private static ByteSize parseSize(String text) {
         try {
             return ByteSize.parse(text.replace("bytes", "B"));
         } catch (IllegalArgumentException e) {

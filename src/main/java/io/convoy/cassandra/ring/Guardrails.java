@@ -22,8 +22,8 @@ import javax.management.ObjectName;
  */
 public final class Guardrails {
 
-    private static final ObjectName GUARDRAILS = StorageService.bean("org.apache.cassandra.db:type=Guardrails");
-    private static final List<String> KEEPING_TABLES =
+    private static final ObjectName GUARDRAILS = StorageService.toObjectName("org.apache.cassandra.db:type=Guardrails");
+    private static final List<String> SCHEMA_GUARDRAILS =
             List.of("DropTruncateTableEnabled", "DropKeyspaceEnabled", "AlterTableEnabled");
 
     private final JmxNode node;
@@ -32,40 +32,40 @@ public final class Guardrails {
         this.node = node;
     }
 
-    public NodeGuardrails look() {
-        return node.ask(this::look);
+    public NodeGuardrails readState() {
+        return node.call(this::readState);
     }
 
     /** Disables every supported schema operation on the node and returns the resulting state. */
     public NodeGuardrails enforce() {
-        return node.ask(beans -> {
-            for (String name : known(beans)) {
-                set(beans, name, false);
+        return node.call(beans -> {
+            for (String name : listSupportedGuardrails(beans)) {
+                setGuardrail(beans, name, false);
             }
-            return look(beans);
+            return readState(beans);
         });
     }
 
-    public NodeGuardrails restore(List<NodeGuardrails.GuardrailSetting> originals) {
-        return node.ask(beans -> {
-            List<String> known = known(beans);
+    public NodeGuardrails restoreOriginals(List<NodeGuardrails.GuardrailSetting> originals) {
+        return node.call(beans -> {
+            List<String> supported = listSupportedGuardrails(beans);
             for (NodeGuardrails.GuardrailSetting original : originals) {
-                if (known.contains(original.name())) {
-                    set(beans, original.name(), Boolean.parseBoolean(original.value()));
+                if (supported.contains(original.name())) {
+                    setGuardrail(beans, original.name(), Boolean.parseBoolean(original.value()));
                 }
             }
-            return look(beans);
+            return readState(beans);
         });
     }
 
-    private NodeGuardrails look(MBeanServerConnection beans) throws IOException, JMException {
-        List<String> known = known(beans);
-        if (known.isEmpty()) {
-            String why = "its version has no guardrail against drops";
-            return new NodeGuardrails(node.address(), false, List.of(), Optional.of(why));
+    private NodeGuardrails readState(MBeanServerConnection beans) throws IOException, JMException {
+        List<String> supported = listSupportedGuardrails(beans);
+        if (supported.isEmpty()) {
+            String reason = "its version has no guardrail against drops";
+            return new NodeGuardrails(node.address(), false, List.of(), Optional.of(reason));
         }
         List<NodeGuardrails.GuardrailSetting> settings =
-                beans.getAttributes(GUARDRAILS, known.toArray(String[]::new)).asList().stream()
+                beans.getAttributes(GUARDRAILS, supported.toArray(String[]::new)).asList().stream()
                         .map(attribute -> new NodeGuardrails.GuardrailSetting(
                                 node.address(), attribute.getName(), String.valueOf(attribute.getValue())))
                         .toList();
@@ -73,11 +73,11 @@ public final class Guardrails {
         return new NodeGuardrails(node.address(), enforced, settings, Optional.empty());
     }
 
-    private static void set(MBeanServerConnection beans, String name, boolean value) throws IOException, JMException {
+    private static void setGuardrail(MBeanServerConnection beans, String name, boolean value) throws IOException, JMException {
         beans.setAttribute(GUARDRAILS, new Attribute(name, value));
     }
 
-    private static List<String> known(MBeanServerConnection beans) throws IOException, JMException {
+    private static List<String> listSupportedGuardrails(MBeanServerConnection beans) throws IOException, JMException {
         if (!beans.isRegistered(GUARDRAILS)) {
             return List.of();
         }
@@ -85,6 +85,6 @@ public final class Guardrails {
                 .filter(MBeanAttributeInfo::isWritable)
                 .map(MBeanAttributeInfo::getName)
                 .toList();
-        return KEEPING_TABLES.stream().filter(writable::contains).toList();
+        return SCHEMA_GUARDRAILS.stream().filter(writable::contains).toList();
     }
 }

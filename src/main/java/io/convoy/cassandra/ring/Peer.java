@@ -15,42 +15,42 @@ import java.util.Set;
  */
 public record Peer(
         String address,
-        Endpoint cql,
+        Endpoint cqlEndpoint,
         String hostId,
         String datacenter,
         String rack,
         String version,
         String schemaVersion,
-        int tokens) {
+        int tokenCount) {
 
-    static Peer local(Row row, int nativePort) {
-        return of(row, text(row, "broadcast_address"), new Endpoint(text(row, "rpc_address"), nativePort));
+    static Peer fromLocalRow(Row row, int nativePort) {
+        return of(row, readAddress(row, "broadcast_address"), new Endpoint(readAddress(row, "rpc_address"), nativePort));
     }
 
-    static Peer other(Row row) {
-        return of(row, text(row, "peer"), new Endpoint(text(row, "native_address"), row.getInt("native_port")));
+    static Peer fromPeerRow(Row row) {
+        return of(row, readAddress(row, "peer"), new Endpoint(readAddress(row, "native_address"), row.getInt("native_port")));
     }
 
-    private static Peer of(Row row, String address, Endpoint cql) {
+    private static Peer of(Row row, String address, Endpoint cqlEndpoint) {
         Set<String> tokens = row.getSet("tokens", String.class);
         return new Peer(
                 address,
-                cql,
+                cqlEndpoint,
                 String.valueOf(row.getUuid("host_id")),
-                word(row, "data_center"),
-                word(row, "rack"),
-                word(row, "release_version"),
+                readTextOrUnknown(row, "data_center"),
+                readTextOrUnknown(row, "rack"),
+                readTextOrUnknown(row, "release_version"),
                 String.valueOf(row.getUuid("schema_version")),
                 tokens == null ? 0 : tokens.size());
     }
 
-    private static String text(Row row, String column) {
+    private static String readAddress(Row row, String column) {
         InetAddress address = Objects.requireNonNull(row.getInetAddress(column), column);
         return address.getHostAddress();
     }
 
     // A joining node is listed before all of its columns are filled.
-    private static String word(Row row, String column) {
+    private static String readTextOrUnknown(Row row, String column) {
         return Objects.requireNonNullElse(row.getString(column), "unknown");
     }
 }

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
  */
 public record Ring(String clusterName, String partitioner, List<Peer> peers, String fingerprint) {
 
-    private static final String LOCAL = """
+    private static final String SELECT_LOCAL = """
             SELECT cluster_name, partitioner, broadcast_address, rpc_address, host_id, data_center, rack,
                    release_version, schema_version, tokens
             FROM system.local
             """;
-    private static final String OTHERS = """
+    private static final String SELECT_PEERS = """
             SELECT peer, native_address, native_port, host_id, data_center, rack, release_version, schema_version, tokens
             FROM system.peers_v2
             """;
@@ -39,54 +39,54 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
     }
 
     /** Reads the ring from any node, and registers the members' CQL endpoints for later connections. */
-    public static Ring of(ClusterConnections link) {
-        return of(link, link.anyCql());
+    public static Ring of(ClusterConnections clusterConnections) {
+        return of(clusterConnections, clusterConnections.connectToAnyNode());
     }
 
-    public static Ring of(ClusterConnections link, CqlNode node) {
+    public static Ring of(ClusterConnections clusterConnections, CqlNode node) {
         Ring ring = read(node);
-        link.remember(ring.doors());
+        clusterConnections.updateRing(ring.cqlEndpoints());
         return ring;
     }
 
     public static Ring read(CqlNode node) {
-        Row local = node.rows(LOCAL).get(0);
-        List<Row> others = node.rows(OTHERS).stream().filter(Ring::isComplete).toList();
+        Row localRow = node.queryRows(SELECT_LOCAL).get(0);
+        List<Row> peerRows = node.queryRows(SELECT_PEERS).stream().filter(Ring::isComplete).toList();
         return new Ring(
-                Objects.requireNonNull(local.getString("cluster_name")),
-                Objects.requireNonNull(local.getString("partitioner")),
+                Objects.requireNonNull(localRow.getString("cluster_name")),
+                Objects.requireNonNull(localRow.getString("partitioner")),
                 Stream.concat(
-                                Stream.of(Peer.local(local, node.endpoint().port())),
-                                others.stream().map(Peer::other))
+                                Stream.of(Peer.fromLocalRow(localRow, node.endpoint().port())),
+                                peerRows.stream().map(Peer::fromPeerRow))
                         .toList(),
-                fingerprint(Stream.concat(Stream.of(local), others.stream())));
+                computeFingerprint(Stream.concat(Stream.of(localRow), peerRows.stream())));
     }
 
     /** Reads the Murmur3 tokens of each node, by address. The map is empty for any other partitioner. */
     public static Map<String, List<Long>> readTokens(CqlNode node) {
-        Row local = node.rows(LOCAL).get(0);
+        Row localRow = node.queryRows(SELECT_LOCAL).get(0);
         Map<String, List<Long>> tokens = new TreeMap<>();
-        if (String.valueOf(local.getString("partitioner")).endsWith("Murmur3Partitioner")) {
-            tokens.put(Peer.local(local, node.endpoint().port()).address(), tokens(local));
-            node.rows(OTHERS).stream()
+        if (String.valueOf(localRow.getString("partitioner")).endsWith("Murmur3Partitioner")) {
+            tokens.put(Peer.fromLocalRow(localRow, node.endpoint().port()).address(), parseTokens(localRow));
+            node.queryRows(SELECT_PEERS).stream()
                     .filter(Ring::isComplete)
-                    .forEach(row -> tokens.put(Peer.other(row).address(), tokens(row)));
+                    .forEach(row -> tokens.put(Peer.fromPeerRow(row).address(), parseTokens(row)));
         }
         return tokens;
     }
 
-    private static List<Long> tokens(Row node) {
+    private static List<Long> parseTokens(Row node) {
         return Objects.requireNonNullElse(node.getSet("tokens", String.class), Set.<String>of()).stream()
                 .map(Long::valueOf)
                 .toList();
     }
 
-    private static String fingerprint(Stream<Row> nodes) {
-        return Digest.of(nodes.map(Ring::place).sorted().collect(Collectors.joining("\n")))
+    private static String computeFingerprint(Stream<Row> nodes) {
+        return Digest.of(nodes.map(Ring::describePlacement).sorted().collect(Collectors.joining("\n")))
                 .brief();
     }
 
-    private static String place(Row node) {
+    private static String describePlacement(Row node) {
         Set<String> tokens = Objects.requireNonNullElse(node.getSet("tokens", String.class), Set.of());
         return node.getUuid("host_id") + " " + node.getString("data_center") + " " + node.getString("rack") + " "
                 + new TreeSet<>(tokens);
@@ -96,21 +96,21 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
         return peers.stream().map(Peer::address).toList();
     }
 
-    public List<Peer> in(String datacenter) {
+    public List<Peer> peersIn(String datacenter) {
         return peers.stream()
                 .filter(peer -> peer.datacenter().equals(datacenter))
                 .toList();
     }
 
-    public Optional<Peer> find(String address) {
+    public Optional<Peer> findPeer(String address) {
         return peers.stream().filter(peer -> peer.address().equals(address)).findFirst();
     }
 
-    public Map<String, Endpoint> doors() {
-        return peers.stream().collect(Collectors.toMap(Peer::address, Peer::cql));
+    public Map<String, Endpoint> cqlEndpoints() {
+        return peers.stream().collect(Collectors.toMap(Peer::address, Peer::cqlEndpoint));
     }
 
-    Map<String, Peer> byAddress() {
+    Map<String, Peer> peersByAddress() {
         return peers.stream().collect(Collectors.toMap(Peer::address, Function.identity()));
     }
 

@@ -20,7 +20,7 @@ public record Roles(Map<String, Role> byName) {
     }
 
     /** One row of {@code system_auth.roles}. */
-    public record Role(String name, boolean superuser, boolean login, Set<String> memberOf) {
+    public record Role(String name, boolean superuser, boolean canLogin, Set<String> memberOf) {
 
         static Role of(Row row) {
             Set<String> memberOf = row.getSet("member_of", String.class);
@@ -34,7 +34,7 @@ public record Roles(Map<String, Role> byName) {
 
     public static Roles read(CqlNode node) {
         Map<String, Role> roles = new HashMap<>();
-        node.rows("SELECT role, is_superuser, can_login, member_of FROM system_auth.roles").stream()
+        node.queryRows("SELECT role, is_superuser, can_login, member_of FROM system_auth.roles").stream()
                 .map(Role::of)
                 .forEach(role -> roles.put(role.name(), role));
         return new Roles(roles);
@@ -43,7 +43,7 @@ public record Roles(Map<String, Role> byName) {
     /** Reads the permitted datacenters of each role that is restricted by {@code ACCESS TO DATACENTERS}. */
     public static Map<String, Set<String>> readDatacenterLimits(CqlNode node) {
         Map<String, Set<String>> limits = new TreeMap<>();
-        for (Row row : node.rows("SELECT role, dcs FROM system_auth.network_permissions")) {
+        for (Row row : node.queryRows("SELECT role, dcs FROM system_auth.network_permissions")) {
             Set<String> datacenters = row.getSet("dcs", String.class);
             if (datacenters != null && !datacenters.isEmpty()) {
                 // This table, unlike system_auth.roles, stores the resource name "roles/NAME".
@@ -61,7 +61,7 @@ public record Roles(Map<String, Role> byName) {
 
     List<String> superusers() {
         return byName.values().stream()
-                .filter(Role::login)
+                .filter(Role::canLogin)
                 .map(Role::name)
                 .filter(this::isSuperuser)
                 .sorted()
@@ -72,11 +72,11 @@ public record Roles(Map<String, Role> byName) {
         return isSuperuser(name, new HashSet<>());
     }
 
-    private boolean isSuperuser(String name, Set<String> seen) {
+    private boolean isSuperuser(String name, Set<String> visited) {
         Role role = byName.get(name);
-        if (role == null || !seen.add(name)) {
+        if (role == null || !visited.add(name)) {
             return false;
         }
-        return role.superuser() || role.memberOf().stream().anyMatch(granted -> isSuperuser(granted, seen));
+        return role.superuser() || role.memberOf().stream().anyMatch(granted -> isSuperuser(granted, visited));
     }
 }

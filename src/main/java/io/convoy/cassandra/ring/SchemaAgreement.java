@@ -2,7 +2,7 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,32 +11,32 @@ import java.util.stream.Collectors;
 /** Checks that all live nodes have the same schema version, by asking each node directly. */
 public final class SchemaAgreement {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    public SchemaAgreement(CassandraConnections links) {
-        this.links = links;
+    public SchemaAgreement(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     /** Describes why schema agreement cannot be confirmed, or returns empty if all live nodes agree. */
-    public Optional<String> disagreement(ClusterConnections link, Ring ring) {
-        GossipView gossip = GossipView.ofAny(ring.addresses(), link);
+    public Optional<String> findDisagreement(ClusterConnections clusterConnections, Ring ring) {
+        GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
         if (!gossip.isKnown()) {
             return Optional.of("no node answers JMX, so the schema versions are not known");
         }
-        NodeAnswers<String> versions = NodeAnswers.ask(
-                ring.addresses().stream().filter(gossip.live()::contains).toList(),
-                address -> link.jmx(address).schemaVersion(),
-                links.threads());
-        if (!versions.silent().isEmpty()) {
+        NodeResponses<String> versions = NodeResponses.queryAll(
+                ring.addresses().stream().filter(gossip.liveNodes()::contains).toList(),
+                address -> clusterConnections.storageService(address).schemaVersion(),
+                connections.executor());
+        if (!versions.failures().isEmpty()) {
             return Optional.of("no answer about the schema from "
-                    + String.join(", ", versions.silent().keySet()));
+                    + String.join(", ", versions.failures().keySet()));
         }
-        Map<String, String> nodes = new TreeMap<>();
-        versions.given()
-                .forEach((address, version) -> nodes.merge(version, address, (one, other) -> one + ", " + other));
-        return nodes.size() <= 1
+        Map<String, String> nodesByVersion = new TreeMap<>();
+        versions.results()
+                .forEach((address, version) -> nodesByVersion.merge(version, address, (first, second) -> first + ", " + second));
+        return nodesByVersion.size() <= 1
                 ? Optional.empty()
-                : Optional.of(nodes.entrySet().stream()
+                : Optional.of(nodesByVersion.entrySet().stream()
                         .map(entry -> entry.getKey() + " on " + entry.getValue())
                         .collect(Collectors.joining("; ", "schema versions differ: ", "")));
     }

@@ -2,7 +2,7 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import java.util.Collection;
@@ -18,8 +18,8 @@ import javax.management.ObjectName;
 final class StreamLimits {
 
     private static final ObjectName STORAGE_SERVICE =
-            StorageService.bean("org.apache.cassandra.db:type=StorageService");
-    private static final List<String> LIMITS = List.of(
+            StorageService.toObjectName("org.apache.cassandra.db:type=StorageService");
+    private static final List<String> LIMIT_ATTRIBUTES = List.of(
             "StreamThroughputMebibytesPerSecAsDouble",
             "InterDCStreamThroughputMebibytesPerSecAsDouble",
             "EntireSSTableStreamThroughputMebibytesPerSecAsDouble",
@@ -32,8 +32,8 @@ final class StreamLimits {
      * Returns the lowest limit of these nodes in bytes per second. The result is empty if no node is limited or none
      * reports its limits, as before Cassandra 4.1.
      */
-    static Optional<ByteSize> lowest(Collection<String> nodes, ClusterConnections link, Executor threads) {
-        OptionalDouble lowest = NodeAnswers.ask(nodes, node -> lowest(node, link), threads).given().values().stream()
+    static Optional<ByteSize> readLowestLimit(Collection<String> nodes, ClusterConnections clusterConnections, Executor executor) {
+        OptionalDouble lowest = NodeResponses.queryAll(nodes, node -> readNodeLimit(node, clusterConnections), executor).results().values().stream()
                 .flatMapToDouble(OptionalDouble::stream)
                 .min();
         return lowest.isPresent()
@@ -41,11 +41,11 @@ final class StreamLimits {
                 : Optional.empty();
     }
 
-    private static OptionalDouble lowest(String node, ClusterConnections link) {
+    private static OptionalDouble readNodeLimit(String node, ClusterConnections clusterConnections) {
         try {
-            return LIMITS.stream()
+            return LIMIT_ATTRIBUTES.stream()
                     .mapToDouble(limit -> ((Number)
-                                    link.jmxNode(node).ask(beans -> beans.getAttribute(STORAGE_SERVICE, limit)))
+                                    clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(STORAGE_SERVICE, limit)))
                             .doubleValue())
                     .filter(limit -> limit > 0)
                     .min();

@@ -2,9 +2,9 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.ClientConnection;
-import io.convoy.cassandra.model.ClientHabits;
+import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *     UNREACHABLE}
  * @param superusers the superuser roles that can log in
  * @param clients the client connections of all nodes
- * @param habits the consistency levels and transactions that the clients use
+ * @param clientUsage the consistency levels and transactions that the clients use
  * @param sizeByKeyspace the size of each keyspace, summed over the nodes that answered
  * @param streamLimit the bytes per second that a node may stream to another datacenter, if there is a limit
  * @param streamsEntireSstables whether any node streams whole SSTables without parsing them
@@ -30,27 +30,27 @@ public record Topology(
         String clusterName,
         String partitioner,
         String snitch,
-        List<Member> members,
+        List<RingMember> members,
         List<Keyspace> keyspaces,
         Map<String, List<String>> schemaVersions,
         List<String> superusers,
         List<ClientConnection> clients,
-        ClientHabits habits,
-        Map<String, ByteSize> data,
+        ClientConsistencyUsage clientUsage,
+        Map<String, ByteSize> sizeByKeyspace,
         Optional<ByteSize> streamLimit,
-        boolean wholeFiles,
+        boolean streamsEntireSstables,
         ClusterConfiguration configuration) {
 
     public Topology(
             String clusterName,
             String partitioner,
             String snitch,
-            List<Member> members,
+            List<RingMember> members,
             List<Keyspace> keyspaces,
             Map<String, List<String>> schemaVersions,
             List<String> superusers,
             List<ClientConnection> clients,
-            ClientHabits habits) {
+            ClientConsistencyUsage clientUsage) {
         this(
                 clusterName,
                 partitioner,
@@ -60,7 +60,7 @@ public record Topology(
                 schemaVersions,
                 superusers,
                 clients,
-                habits,
+                clientUsage,
                 Map.of(),
                 Optional.empty(),
                 false,
@@ -68,7 +68,7 @@ public record Topology(
     }
 
     public Topology {
-        data = Map.copyOf(data);
+        sizeByKeyspace = Map.copyOf(sizeByKeyspace);
         members = List.copyOf(members);
         keyspaces = List.copyOf(keyspaces);
         schemaVersions = java.util.Collections.unmodifiableMap(new TreeMap<>(schemaVersions));
@@ -77,24 +77,24 @@ public record Topology(
     }
 
     /** Returns a copy of this topology with other members and keyspaces. */
-    public Topology changed(List<Member> others, List<Keyspace> replicated) {
+    public Topology withMembersAndKeyspaces(List<RingMember> newMembers, List<Keyspace> newKeyspaces) {
         return new Topology(
                 clusterName,
                 partitioner,
                 snitch,
-                others,
-                replicated,
+                newMembers,
+                newKeyspaces,
                 schemaVersions,
                 superusers,
                 clients,
-                habits,
-                data,
+                clientUsage,
+                sizeByKeyspace,
                 streamLimit,
-                wholeFiles,
+                streamsEntireSstables,
                 configuration);
     }
 
-    public List<Member> in(String datacenter) {
+    public List<RingMember> membersIn(String datacenter) {
         return members.stream()
                 .filter(member -> member.datacenter().equals(datacenter))
                 .toList();

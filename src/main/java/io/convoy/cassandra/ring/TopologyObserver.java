@@ -4,12 +4,12 @@ import io.convoy.base.ByteSize;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeRefusedException;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.model.ClientConnection;
 import io.convoy.cassandra.model.KnownTools;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.cassandra.settings.SettingKeys;
 import io.convoy.inventory.model.Cluster;
@@ -32,66 +32,66 @@ public final class TopologyObserver implements TopologySource {
 
     static final String UNREACHABLE = "UNREACHABLE";
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
     private final KnownTools tools;
 
-    public TopologyObserver(CassandraConnections links) {
-        this(links, KnownTools.NONE);
+    public TopologyObserver(CassandraConnections connections) {
+        this(connections, KnownTools.NONE);
     }
 
     @Inject
-    public TopologyObserver(CassandraConnections links, KnownTools tools) {
-        this.links = links;
+    public TopologyObserver(CassandraConnections connections, KnownTools tools) {
+        this.connections = connections;
         this.tools = tools;
     }
 
     @Override
     public Topology observe(Cluster cluster) {
-        ClusterConnections link = links.to(cluster);
-        CqlNode node = link.anyCql();
-        SoftwareLook.expectCassandra(node);
-        Ring ring = Ring.of(link, node);
-        NodeAnswers<Vitals> vitals =
-                NodeAnswers.ask(ring.addresses(), address -> Vitals.of(link.jmx(address)), links.threads());
-        NodeAnswers<NodeInside> inside = NodeAnswers.ask(
-                ring.addresses(), address -> NodeInside.of(new NodeViews(link.cql(address))), links.threads());
-        GossipView gossip = GossipView.ofAny(List.copyOf(vitals.given().keySet()), link);
-        Roles roles = roles(node);
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        CqlNode node = clusterConnections.connectToAnyNode();
+        ServerSoftwareCheck.requireCassandra(node);
+        Ring ring = Ring.of(clusterConnections, node);
+        NodeResponses<NodeJmxStatus> jmxStatuses =
+                NodeResponses.queryAll(ring.addresses(), address -> NodeJmxStatus.read(clusterConnections.storageService(address)), connections.executor());
+        NodeResponses<NodeSystemViews> systemViews = NodeResponses.queryAll(
+                ring.addresses(), address -> NodeSystemViews.read(new NodeLocalTables(clusterConnections.cqlNode(address))), connections.executor());
+        GossipView gossip = GossipView.readFromFirstReachable(List.copyOf(jmxStatuses.results().keySet()), clusterConnections);
+        Roles roles = readRoles(node);
         return new Topology(
                 ring.clusterName(),
                 simpleName(ring.partitioner()),
-                simpleName(snitch(inside)),
+                simpleName(findConfiguredSnitch(systemViews)),
                 ring.peers().stream()
-                        .map(peer -> member(peer, gossip, vitals, inside))
+                        .map(peer -> toMember(peer, gossip, jmxStatuses, systemViews))
                         .toList(),
-                Schema.keyspaces(node),
-                schemaVersions(ring, vitals),
+                SchemaReader.readKeyspaces(node),
+                groupBySchemaVersion(ring, jmxStatuses),
                 roles.superusers(),
-                clients(inside, roles),
-                link.habits(vitals.given().keySet(), links.threads()).without(tools),
-                data(inside),
-                StreamLimits.lowest(vitals.given().keySet(), link, links.threads()),
-                inside.given().values().stream()
-                        .anyMatch(seen -> seen.settings().has("stream_entire_sstables", "true")),
-                configuration(node, roles, vitals, inside));
+                listClientConnections(systemViews, roles),
+                clusterConnections.sampleClientUsage(jmxStatuses.results().keySet(), connections.executor()).excludingTools(tools),
+                sumKeyspaceSizes(systemViews),
+                StreamLimits.readLowestLimit(jmxStatuses.results().keySet(), clusterConnections, connections.executor()),
+                systemViews.results().values().stream()
+                        .anyMatch(nodeViews -> nodeViews.settings().hasValue("stream_entire_sstables", "true")),
+                readConfiguration(node, roles, jmxStatuses, systemViews));
     }
 
-    private ClusterConfiguration configuration(
-            CqlNode node, Roles roles, NodeAnswers<Vitals> vitals, NodeAnswers<NodeInside> inside) {
+    private ClusterConfiguration readConfiguration(
+            CqlNode node, Roles roles, NodeResponses<NodeJmxStatus> jmxStatuses, NodeResponses<NodeSystemViews> systemViews) {
         Map<String, EffectiveSettings> settings = new TreeMap<>();
-        inside.given().forEach((address, seen) -> settings.put(address, seen.settings()));
+        systemViews.results().forEach((address, nodeViews) -> settings.put(address, nodeViews.settings()));
         return new ClusterConfiguration(
                 settings,
-                inside.silent(),
-                vitals.silent(),
-                limitedRoles(node),
+                systemViews.failures(),
+                jmxStatuses.failures(),
+                readRestrictedRoles(node),
                 Ring.readTokens(node).values().stream().flatMap(List::stream).collect(Collectors.toSet()),
-                !links.logins().hasOwnPassword(),
+                !connections.logins().hasOwnPassword(),
                 roles.find("cassandra").isEmpty());
     }
 
-    private static Map<String, Set<String>> limitedRoles(CqlNode node) {
+    private static Map<String, Set<String>> readRestrictedRoles(CqlNode node) {
         try {
             return Roles.readDatacenterLimits(node);
         } catch (NodeRefusedException e) {
@@ -100,50 +100,50 @@ public final class TopologyObserver implements TopologySource {
         }
     }
 
-    private static Map<String, ByteSize> data(NodeAnswers<NodeInside> inside) {
-        Map<String, ByteSize> data = new TreeMap<>();
-        inside.given().values().forEach(node -> node.data()
-                .forEach((keyspace, size) -> data.merge(keyspace, size, ByteSize::plus)));
-        return data;
+    private static Map<String, ByteSize> sumKeyspaceSizes(NodeResponses<NodeSystemViews> systemViews) {
+        Map<String, ByteSize> sizeByKeyspace = new TreeMap<>();
+        systemViews.results().values().forEach(node -> node.sizeByKeyspace()
+                .forEach((keyspace, size) -> sizeByKeyspace.merge(keyspace, size, ByteSize::plus)));
+        return sizeByKeyspace;
     }
 
-    private static Member member(
-            Peer peer, GossipView gossip, NodeAnswers<Vitals> vitals, NodeAnswers<NodeInside> inside) {
+    private static RingMember toMember(
+            Peer peer, GossipView gossip, NodeResponses<NodeJmxStatus> jmxStatuses, NodeResponses<NodeSystemViews> systemViews) {
         String address = peer.address();
-        Optional<Vitals> alive = Optional.ofNullable(vitals.given().get(address));
-        Optional<NodeInside> seen = Optional.ofNullable(inside.given().get(address));
-        return new Member(
+        Optional<NodeJmxStatus> jmxStatus = Optional.ofNullable(jmxStatuses.results().get(address));
+        Optional<NodeSystemViews> nodeViews = Optional.ofNullable(systemViews.results().get(address));
+        return new RingMember(
                 address,
                 peer.hostId(),
                 peer.datacenter(),
                 peer.rack(),
                 peer.version(),
-                gossip.live().contains(address),
-                alive.map(Vitals::mode).orElse(UNREACHABLE),
-                peer.tokens(),
-                gossip.load(address),
-                alive.flatMap(Vitals::diskFree),
-                seen.map(NodeInside::activities).orElse(List.of()),
-                seen.map(NodeInside::memory).orElse(List.of()));
+                gossip.liveNodes().contains(address),
+                jmxStatus.map(NodeJmxStatus::mode).orElse(UNREACHABLE),
+                peer.tokenCount(),
+                gossip.loadOf(address),
+                jmxStatus.flatMap(NodeJmxStatus::diskFree),
+                nodeViews.map(NodeSystemViews::activities).orElse(List.of()),
+                nodeViews.map(NodeSystemViews::rebuiltKeyspaces).orElse(List.of()));
     }
 
     /**
      * Groups the nodes by the schema version that each reports itself. The versions that nodes gossip about each other
      * lag behind.
      */
-    static Map<String, List<String>> schemaVersions(Ring ring, NodeAnswers<Vitals> vitals) {
+    static Map<String, List<String>> groupBySchemaVersion(Ring ring, NodeResponses<NodeJmxStatus> jmxStatuses) {
         Map<String, List<String>> versions = new TreeMap<>();
         for (String address : ring.addresses()) {
-            Vitals alive = vitals.given().get(address);
-            String version = alive == null ? UNREACHABLE : alive.schemaVersion();
+            NodeJmxStatus jmxStatus = jmxStatuses.results().get(address);
+            String version = jmxStatus == null ? UNREACHABLE : jmxStatus.schemaVersion();
             versions.computeIfAbsent(version, ignored -> new ArrayList<>()).add(address);
         }
         return versions;
     }
 
-    private static List<ClientConnection> clients(NodeAnswers<NodeInside> inside, Roles roles) {
+    private static List<ClientConnection> listClientConnections(NodeResponses<NodeSystemViews> systemViews, Roles roles) {
         List<ClientConnection> clients = new ArrayList<>();
-        inside.given().forEach((address, node) -> node.clients().stream()
+        systemViews.results().forEach((address, node) -> node.clients().stream()
                 .map(client -> new ClientConnection(
                         address,
                         client.address(),
@@ -161,15 +161,15 @@ public final class TopologyObserver implements TopologySource {
      * Takes the snitch from the nodes' settings. JMX reports only the dynamic snitch, which by default wraps the
      * configured one.
      */
-    private static String snitch(NodeAnswers<NodeInside> inside) {
-        return EffectiveSettings.commonOf(inside.given().values().stream()
-                        .map(NodeInside::settings)
+    private static String findConfiguredSnitch(NodeResponses<NodeSystemViews> systemViews) {
+        return EffectiveSettings.commonOf(systemViews.results().values().stream()
+                        .map(NodeSystemViews::settings)
                         .toList())
                 .find(SettingKeys.SNITCH)
                 .orElse("unknown");
     }
 
-    private static Roles roles(CqlNode node) {
+    private static Roles readRoles(CqlNode node) {
         try {
             return Roles.read(node);
         } catch (NodeRefusedException e) {

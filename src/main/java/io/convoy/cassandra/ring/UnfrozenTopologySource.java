@@ -34,39 +34,39 @@ final class UnfrozenTopologySource implements TopologySource {
     public Topology observe(Cluster cluster) {
         // A freeze may begin or end while the nodes are read, so the originals are read before and after.
         List<NodeGuardrails.GuardrailSetting> originals = new ArrayList<>(freezes.listOriginals(cluster.name()));
-        Topology seen = observer.observe(cluster);
+        Topology topology = observer.observe(cluster);
         originals.addAll(freezes.listOriginals(cluster.name()));
         return new Topology(
-                seen.clusterName(),
-                seen.partitioner(),
-                seen.snitch(),
-                seen.members(),
-                seen.keyspaces(),
-                seen.schemaVersions(),
-                seen.superusers(),
-                seen.clients(),
-                seen.habits(),
-                seen.data(),
-                seen.streamLimit(),
-                seen.wholeFiles(),
-                restore(seen.configuration(), originals));
+                topology.clusterName(),
+                topology.partitioner(),
+                topology.snitch(),
+                topology.members(),
+                topology.keyspaces(),
+                topology.schemaVersions(),
+                topology.superusers(),
+                topology.clients(),
+                topology.clientUsage(),
+                topology.sizeByKeyspace(),
+                topology.streamLimit(),
+                topology.streamsEntireSstables(),
+                withOriginalGuardrails(topology.configuration(), originals));
     }
 
-    private static ClusterConfiguration restore(ClusterConfiguration seen, List<NodeGuardrails.GuardrailSetting> originals) {
-        Map<String, EffectiveSettings> settings = new HashMap<>(seen.settings());
+    private static ClusterConfiguration withOriginalGuardrails(ClusterConfiguration configuration, List<NodeGuardrails.GuardrailSetting> originals) {
+        Map<String, EffectiveSettings> settings = new HashMap<>(configuration.settings());
         for (NodeGuardrails.GuardrailSetting original : originals) {
             settings.computeIfPresent(
                     original.node(),
-                    (node, frozen) -> frozen.with(Map.of(toYamlKey(original.name()), original.value())));
+                    (node, frozenSettings) -> frozenSettings.withOverrides(Map.of(toYamlKey(original.name()), original.value())));
         }
         return new ClusterConfiguration(
                 settings,
-                seen.cqlFailures(),
-                seen.jmxFailures(),
-                seen.limitedRoles(),
-                seen.tokens(),
-                seen.ownPasswordMissing(),
-                seen.defaultRoleMissing());
+                configuration.cqlFailures(),
+                configuration.jmxFailures(),
+                configuration.datacentersByRestrictedRole(),
+                configuration.tokens(),
+                configuration.convoyPasswordMissing(),
+                configuration.defaultRoleMissing());
     }
 
     /**

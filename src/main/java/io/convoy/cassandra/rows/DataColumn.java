@@ -12,57 +12,57 @@ import org.jspecify.annotations.Nullable;
  * @param lastWriteWins whether it is a single cell in which the later write wins; false for collections, which have
  *     many cells, and for counters, which are summed
  */
-record DataColumn(String name, int place, String clock, boolean single) {
+record DataColumn(String name, int position, String writeTimeFunction, boolean lastWriteWins) {
 
     /** The write time of a missing value, which is earlier than any real one. */
-    static final long NEVER = Long.MIN_VALUE;
+    static final long NEVER_WRITTEN = Long.MIN_VALUE;
 
     /** The tolerance for TTLs. It covers the clock skew between two nodes and the time between reading two pages. */
-    private static final int TTL_SECONDS = 60;
+    private static final int TTL_TOLERANCE_SECONDS = 60;
 
-    boolean timed() {
-        return !clock.isEmpty();
+    boolean hasWriteTime() {
+        return !writeTimeFunction.isEmpty();
     }
 
     /**
      * Returns how many columns the SELECT statement has for this column: the value, plus write time and TTL if
      * available.
      */
-    int width() {
-        return timed() ? 3 : 1;
+    int selectedColumnCount() {
+        return hasWriteTime() ? 3 : 1;
     }
 
     @Nullable
-    ByteBuffer value(@Nullable RowValues row) {
-        return row == null ? null : row.at(place);
+    ByteBuffer readValue(@Nullable RowValues row) {
+        return row == null ? null : row.bytesAt(position);
     }
 
-    long written(@Nullable RowValues row) {
-        ByteBuffer time = row == null || !timed() ? null : row.at(place + 1);
-        return time == null || time.remaining() < Long.BYTES ? NEVER : time.getLong(time.position());
+    long readWriteTime(@Nullable RowValues row) {
+        ByteBuffer time = row == null || !hasWriteTime() ? null : row.bytesAt(position + 1);
+        return time == null || time.remaining() < Long.BYTES ? NEVER_WRITTEN : time.getLong(time.position());
     }
 
-    private @Nullable ByteBuffer ttl(@Nullable RowValues row) {
-        return row == null || !timed() ? null : row.at(place + 2);
+    private @Nullable ByteBuffer readTtl(@Nullable RowValues row) {
+        return row == null || !hasWriteTime() ? null : row.bytesAt(position + 2);
     }
 
-    boolean isSame(@Nullable RowValues one, @Nullable RowValues other) {
-        return Objects.equals(value(one), value(other))
-                && written(one) == written(other)
-                && expiresAlike(ttl(one), ttl(other));
+    boolean isEqualIn(@Nullable RowValues left, @Nullable RowValues right) {
+        return Objects.equals(readValue(left), readValue(right))
+                && readWriteTime(left) == readWriteTime(right)
+                && hasSimilarTtl(readTtl(left), readTtl(right));
     }
 
     /**
      * Compares two serialised TTLs, each either a number of seconds or a list of such numbers with length prefixes.
      * Every 32-bit word may differ by the tolerance.
      */
-    private static boolean expiresAlike(@Nullable ByteBuffer one, @Nullable ByteBuffer other) {
-        if (one == null || other == null || one.remaining() != other.remaining()) {
-            return one == null && other == null;
+    private static boolean hasSimilarTtl(@Nullable ByteBuffer left, @Nullable ByteBuffer right) {
+        if (left == null || right == null || left.remaining() != right.remaining()) {
+            return left == null && right == null;
         }
-        for (int i = 0; i + Integer.BYTES <= one.remaining(); i += Integer.BYTES) {
-            long apart = (long) one.getInt(one.position() + i) - other.getInt(other.position() + i);
-            if (Math.abs(apart) > TTL_SECONDS) {
+        for (int i = 0; i + Integer.BYTES <= left.remaining(); i += Integer.BYTES) {
+            long difference = (long) left.getInt(left.position() + i) - right.getInt(right.position() + i);
+            if (Math.abs(difference) > TTL_TOLERANCE_SECONDS) {
                 return false;
             }
         }

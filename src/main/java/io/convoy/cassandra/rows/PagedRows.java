@@ -22,14 +22,14 @@ import java.util.concurrent.CompletionException;
  */
 final class PagedRows implements Iterator<RowValues> {
 
-    private static final long PAGE_BYTES = 1 << 20;
-    private static final int MOST_ROWS = 5_000;
+    private static final long TARGET_PAGE_BYTES = 1 << 20;
+    private static final int MAX_PAGE_ROWS = 5_000;
 
     private final CqlSession session;
     private final Deque<BoundStatement> queries;
-    private final boolean growing;
+    private final boolean adaptPageSize;
     private int pageSize;
-    private Optional<CompletableFuture<AsyncResultSet>> coming;
+    private Optional<CompletableFuture<AsyncResultSet>> pendingPage;
     private Iterator<Row> page = Collections.emptyIterator();
 
     /**
@@ -37,23 +37,23 @@ final class PagedRows implements Iterator<RowValues> {
      *
      * @param adaptPageSize whether later pages may be larger than the first
      */
-    PagedRows(CqlSession session, List<BoundStatement> queries, int pageSize, boolean growing) {
+    PagedRows(CqlSession session, List<BoundStatement> queries, int pageSize, boolean adaptPageSize) {
         this.session = session;
         this.queries = new ArrayDeque<>(queries);
         this.pageSize = pageSize;
-        this.growing = growing;
-        this.coming = ask();
+        this.adaptPageSize = adaptPageSize;
+        this.pendingPage = requestNextPage();
     }
 
-    private Optional<CompletableFuture<AsyncResultSet>> ask() {
+    private Optional<CompletableFuture<AsyncResultSet>> requestNextPage() {
         return Optional.ofNullable(queries.peek())
                 .map(query -> session.executeAsync(query.setPageSize(pageSize)).toCompletableFuture());
     }
 
     @Override
     public boolean hasNext() {
-        while (!page.hasNext() && coming.isPresent()) {
-            turn(arrived(coming.get()));
+        while (!page.hasNext() && pendingPage.isPresent()) {
+            switchToPage(awaitResult(pendingPage.get()));
         }
         return page.hasNext();
     }
@@ -67,26 +67,26 @@ final class PagedRows implements Iterator<RowValues> {
         return row::getBytesUnsafe;
     }
 
-    private void turn(AsyncResultSet arrived) {
-        int rows = arrived.remaining();
-        int bytes = arrived.getExecutionInfo().getResponseSizeInBytes();
-        if (growing && rows > 0 && bytes > 0) {
-            pageSize = (int) Math.max(1, Math.min(MOST_ROWS, PAGE_BYTES * rows / bytes));
+    private void switchToPage(AsyncResultSet resultSet) {
+        int rows = resultSet.remaining();
+        int bytes = resultSet.getExecutionInfo().getResponseSizeInBytes();
+        if (adaptPageSize && rows > 0 && bytes > 0) {
+            pageSize = (int) Math.max(1, Math.min(MAX_PAGE_ROWS, TARGET_PAGE_BYTES * rows / bytes));
         }
         BoundStatement query = queries.remove();
-        if (arrived.hasMorePages()) {
-            queries.push(query.setPagingState(arrived.getExecutionInfo().getPagingState()));
+        if (resultSet.hasMorePages()) {
+            queries.push(query.setPagingState(resultSet.getExecutionInfo().getPagingState()));
         }
-        coming = ask();
-        page = arrived.currentPage().iterator();
+        pendingPage = requestNextPage();
+        page = resultSet.currentPage().iterator();
     }
 
-    static <T> T arrived(CompletableFuture<T> answer) {
+    static <T> T awaitResult(CompletableFuture<T> future) {
         try {
-            return answer.join();
+            return future.join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof DriverException refused) {
-                throw new UnreachableException("It could not be read at LOCAL_QUORUM", refused);
+            if (e.getCause() instanceof DriverException driverException) {
+                throw new UnreachableException("It could not be read at LOCAL_QUORUM", driverException);
             }
             throw e;
         }

@@ -18,7 +18,7 @@ record PartitionKey(List<String> hexValues) implements Comparable<PartitionKey> 
 
     static PartitionKey of(List<ByteBuffer> values) {
         return new PartitionKey(values.stream()
-                .map(value -> HexFormat.of().formatHex(bytes(value)))
+                .map(value -> HexFormat.of().formatHex(toByteArray(value)))
                 .toList());
     }
 
@@ -53,7 +53,7 @@ record PartitionKey(List<String> hexValues) implements Comparable<PartitionKey> 
         return composite.toByteArray();
     }
 
-    private static byte[] bytes(ByteBuffer buffer) {
+    private static byte[] toByteArray(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.duplicate().get(bytes);
         return bytes;

@@ -18,39 +18,39 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowComparison {
 
-    private static final int TIMES = 4;
+    private static final int RECHECKS_PER_POLL = 4;
 
-    private final TableShape shape;
+    private final TableRowLayout shape;
 
-    RowComparison(TableShape shape) {
+    RowComparison(TableRowLayout shape) {
         this.shape = shape;
     }
 
     /** Creates the comparison of a table, or returns empty if the table has been dropped. */
     public static Optional<RowComparison> of(CqlNode node, String keyspace, String table) {
-        return TableShape.read(node, keyspace, table).map(RowComparison::new);
+        return TableRowLayout.read(node, keyspace, table).map(RowComparison::new);
     }
 
     /**
      * Rechecks the suspect rows, then continues the comparison until the end of the subrange or the deadline. A failed
      * read loses at most one page of progress.
      */
-    public StretchProgress advance(
-            StretchProgress before, Stretch stretch, CqlNode left, CqlNode right, Instant now, long deadlineNanos) {
-        Sides sides = new Sides(new RowReader(left.session(), shape), new RowReader(right.session(), shape));
-        return advance(before, stretch, sides, now, deadlineNanos);
+    public SubrangeProgress advance(
+            SubrangeProgress previous, TokenSubrange subrange, CqlNode left, CqlNode right, Instant now, long deadlineNanos) {
+        RowSources sources = new RowSources(new RowReader(left.session(), shape), new RowReader(right.session(), shape));
+        return advance(previous, subrange, sources, now, deadlineNanos);
     }
 
     /** The readers of the two datacenters. */
-    record Sides(RowSource left, RowSource right) {}
+    record RowSources(RowSource left, RowSource right) {}
 
-    StretchProgress advance(StretchProgress before, Stretch stretch, Sides sides, Instant now, long deadlineNanos) {
-        StretchProgress seen = before;
+    SubrangeProgress advance(SubrangeProgress previous, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
+        SubrangeProgress progress = previous;
         try {
-            seen = before.with(again(before.suspects(), sides, now));
-            return seen.ended() || seen.isFull() ? seen.triedAnew() : scan(seen, stretch, sides, now, deadlineNanos);
+            progress = previous.withSuspects(recheckSuspects(previous.suspects(), sources, now));
+            return progress.ended() || progress.isFull() ? progress.withoutFailures() : scanRows(progress, subrange, sources, now, deadlineNanos);
         } catch (UnreachableException e) {
-            return seen.failed(String.valueOf(e.getMessage()));
+            return progress.withFailure(String.valueOf(e.getMessage()));
         }
     }
 
@@ -58,24 +58,24 @@ public final class RowComparison {
      * Rechecks the suspect rows several times in a row. A row that is written hundreds of times per second is only
      * occasionally equal in both datacenters.
      */
-    private Map<RowKey, Suspect> again(Map<RowKey, Suspect> suspects, Sides sides, Instant now) {
-        Map<RowKey, Suspect> remaining = suspects;
-        for (int time = 0; time < TIMES && !remaining.isEmpty(); time++) {
-            remaining = once(remaining, sides, now);
+    private Map<RowKey, SuspectRow> recheckSuspects(Map<RowKey, SuspectRow> suspects, RowSources sources, Instant now) {
+        Map<RowKey, SuspectRow> remaining = suspects;
+        for (int attempt = 0; attempt < RECHECKS_PER_POLL && !remaining.isEmpty(); attempt++) {
+            remaining = recheckOnce(remaining, sources, now);
         }
         return remaining;
     }
 
-    private Map<RowKey, Suspect> once(Map<RowKey, Suspect> suspects, Sides sides, Instant now) {
-        Map<RowKey, CompletableFuture<Optional<Suspect>>> asked = new HashMap<>();
-        Map<RowKey, Suspect> remaining = new TreeMap<>();
+    private Map<RowKey, SuspectRow> recheckOnce(Map<RowKey, SuspectRow> suspects, RowSources sources, Instant now) {
+        Map<RowKey, CompletableFuture<Optional<SuspectRow>>> pendingChecks = new HashMap<>();
+        Map<RowKey, SuspectRow> remaining = new TreeMap<>();
         suspects.forEach((key, suspect) -> {
-            asked.put(key, pair(key, sides).thenApply(pair -> suspect.after(difference(pair), now)));
-            if (asked.size() >= StretchProgress.MOST_SUSPECTS) {
-                await(asked, remaining);
+            pendingChecks.put(key, readPair(key, sources).thenApply(pair -> suspect.afterRecheck(findDifference(pair), now)));
+            if (pendingChecks.size() >= SubrangeProgress.MAX_SUSPECTS) {
+                awaitRechecks(pendingChecks, remaining);
             }
         });
-        await(asked, remaining);
+        awaitRechecks(pendingChecks, remaining);
         return remaining;
     }
 
@@ -83,69 +83,69 @@ public final class RowComparison {
      * Waits for the pending rechecks. They run in batches, because a connection carries only a limited number of
      * concurrent requests.
      */
-    private static void await(Map<RowKey, CompletableFuture<Optional<Suspect>>> asked, Map<RowKey, Suspect> remaining) {
-        asked.forEach((key, answer) -> PagedRows.arrived(answer).ifPresent(still -> remaining.put(key, still)));
-        asked.clear();
+    private static void awaitRechecks(Map<RowKey, CompletableFuture<Optional<SuspectRow>>> pendingChecks, Map<RowKey, SuspectRow> remaining) {
+        pendingChecks.forEach((key, result) -> PagedRows.awaitResult(result).ifPresent(suspect -> remaining.put(key, suspect)));
+        pendingChecks.clear();
     }
 
-    private CompletableFuture<RowPair> pair(RowKey key, Sides sides) {
-        boolean shared = shape.isClustered() && key.clustering().isEmpty();
-        CompletionStage<Optional<RowValues>> one = sides.left().row(key);
-        CompletionStage<Optional<RowValues>> other = sides.right().row(key);
-        return one.thenCombine(other, (here, there) -> new RowPair(here.orElse(null), there.orElse(null), shared, true))
+    private CompletableFuture<RowPair> readPair(RowKey key, RowSources sources) {
+        boolean staticRow = shape.isClustered() && key.clustering().isEmpty();
+        CompletionStage<Optional<RowValues>> leftResult = sources.left().readRow(key);
+        CompletionStage<Optional<RowValues>> rightResult = sources.right().readRow(key);
+        return leftResult.thenCombine(rightResult, (leftRow, rightRow) -> new RowPair(leftRow.orElse(null), rightRow.orElse(null), staticRow, true))
                 .toCompletableFuture();
     }
 
-    private Optional<RowDifference> difference(RowPair pair) {
-        return RowDifference.of(pair, shape.columns(pair.shared()));
+    private Optional<RowDifference> findDifference(RowPair pair) {
+        return RowDifference.of(pair, shape.dataColumns(pair.staticRow()));
     }
 
-    private StretchProgress scan(StretchProgress from, Stretch stretch, Sides sides, Instant now, long deadlineNanos) {
-        Scan scan = new Scan(from);
+    private SubrangeProgress scanRows(SubrangeProgress start, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
+        ScanState scan = new ScanState(start);
         try {
-            RowMerge merge = new RowMerge(
+            RowMergeIterator merge = new RowMergeIterator(
                     shape,
-                    sides.left().rows(stretch, from),
-                    sides.right().rows(stretch, from),
-                    from.last().map(RowKey::partition));
+                    sources.left().readRows(subrange, start),
+                    sources.right().readRows(subrange, start),
+                    start.last().map(RowKey::partition));
             while (merge.hasNext()) {
-                if (scan.isFull() || (scan.hasMoved() && System.nanoTime() - deadlineNanos >= 0)) {
-                    return scan.reached();
+                if (scan.isFull() || (scan.hasAdvanced() && System.nanoTime() - deadlineNanos >= 0)) {
+                    return scan.toPartialProgress();
                 }
                 scan.add(merge.next(), now);
             }
-            return scan.ended();
+            return scan.toFinalProgress();
         } catch (UnreachableException e) {
-            return scan.reached().failed(String.valueOf(e.getMessage()));
+            return scan.toPartialProgress().withFailure(String.valueOf(e.getMessage()));
         }
     }
 
     /** The results that one poll's scan has accumulated. */
-    private final class Scan {
+    private final class ScanState {
 
-        private final StretchProgress from;
-        private final Map<RowKey, Suspect> suspects;
-        private final int most;
+        private final SubrangeProgress start;
+        private final Map<RowKey, SuspectRow> suspects;
+        private final int maxSuspects;
         private long rows;
-        private long settledRows;
-        private @Nullable RowPair last;
+        private long rowsAtResumePoint;
+        private @Nullable RowPair resumePoint;
 
-        Scan(StretchProgress from) {
-            this.from = from;
-            this.suspects = new TreeMap<>(from.suspects());
-            this.most = suspects.size() + from.room();
-            this.rows = from.rows();
-            this.settledRows = from.rows();
+        ScanState(SubrangeProgress start) {
+            this.start = start;
+            this.suspects = new TreeMap<>(start.suspects());
+            this.maxSuspects = suspects.size() + start.remainingSuspectCapacity();
+            this.rows = start.rows();
+            this.rowsAtResumePoint = start.rows();
         }
 
         void add(RowPair pair, Instant now) {
-            difference(pair)
-                    .ifPresent(seen ->
-                            suspects.putIfAbsent(shape.key(pair), Suspect.of(shape.token(pair.any()), seen, now)));
-            rows += pair.shared() ? 0 : 1;
-            if (pair.settled()) {
-                last = pair;
-                settledRows = rows;
+            findDifference(pair)
+                    .ifPresent(difference ->
+                            suspects.putIfAbsent(shape.rowKeyOf(pair), SuspectRow.of(shape.tokenOf(pair.anyPresentRow()), difference, now)));
+            rows += pair.staticRow() ? 0 : 1;
+            if (pair.resumable()) {
+                resumePoint = pair;
+                rowsAtResumePoint = rows;
             }
         }
 
@@ -153,30 +153,30 @@ public final class RowComparison {
          * Returns whether the scan has passed at least one resume point. The deadline applies only after that, so every
          * poll makes progress even if a page is slow.
          */
-        boolean hasMoved() {
-            return last != null;
+        boolean hasAdvanced() {
+            return resumePoint != null;
         }
 
         boolean isFull() {
-            return suspects.size() >= most;
+            return suspects.size() >= maxSuspects;
         }
 
-        StretchProgress reached() {
-            RowPair reached = last;
-            return reached == null
-                    ? from.with(suspects)
-                    : new StretchProgress(
-                            shape.token(reached.any()),
-                            Optional.of(shape.key(reached)),
-                            settledRows,
+        SubrangeProgress toPartialProgress() {
+            RowPair lastPair = resumePoint;
+            return lastPair == null
+                    ? start.withSuspects(suspects)
+                    : new SubrangeProgress(
+                            shape.tokenOf(lastPair.anyPresentRow()),
+                            Optional.of(shape.rowKeyOf(lastPair)),
+                            rowsAtResumePoint,
                             false,
                             0,
                             "",
                             suspects);
         }
 
-        StretchProgress ended() {
-            return new StretchProgress(from.token(), Optional.empty(), rows, true, 0, "", suspects);
+        SubrangeProgress toFinalProgress() {
+            return new SubrangeProgress(start.token(), Optional.empty(), rows, true, 0, "", suspects);
         }
     }
 }

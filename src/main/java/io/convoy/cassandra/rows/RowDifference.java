@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mismatches the values that one side has and the other lacks, oldest write first
  */
-record RowDifference(List<Claim> claims) {
+record RowDifference(List<ColumnMismatch> mismatches) {
 
     /**
      * A column, or the existence of the row itself, in which the two sides differ.
@@ -23,70 +23,70 @@ record RowDifference(List<Claim> claims) {
      * @param olderWriteTime the write time of the older version; {@link DataColumn#NEVER_WRITTEN} if only equality can
      *     resolve the mismatch
      */
-    record Claim(String text, long ahead, long behind) {}
+    record ColumnMismatch(String signature, long newerWriteTime, long olderWriteTime) {}
 
     RowDifference {
-        claims = claims.stream().sorted(Comparator.comparingLong(Claim::ahead)).toList();
+        mismatches = mismatches.stream().sorted(Comparator.comparingLong(ColumnMismatch::newerWriteTime)).toList();
     }
 
     /** Compares the two versions of a row. The result is empty if their values, write times and TTLs are equal. */
     static Optional<RowDifference> of(RowPair pair, List<DataColumn> columns) {
-        List<Claim> claims = new ArrayList<>();
+        List<ColumnMismatch> mismatches = new ArrayList<>();
         for (DataColumn column : columns) {
-            if (!column.isSame(pair.left(), pair.right())) {
-                claims.add(claim(column, pair.left(), pair.right()));
+            if (!column.isEqualIn(pair.left(), pair.right())) {
+                mismatches.add(describeMismatch(column, pair.left(), pair.right()));
             }
         }
-        if (claims.isEmpty() && !pair.shared() && (pair.left() == null) != (pair.right() == null)) {
+        if (mismatches.isEmpty() && !pair.staticRow() && (pair.left() == null) != (pair.right() == null)) {
             String side = pair.left() == null ? "right" : "left";
-            claims.add(new Claim("the row itself:" + side, DataColumn.NEVER, DataColumn.NEVER));
+            mismatches.add(new ColumnMismatch("the row itself:" + side, DataColumn.NEVER_WRITTEN, DataColumn.NEVER_WRITTEN));
         }
-        return claims.isEmpty() ? Optional.empty() : Optional.of(new RowDifference(claims));
+        return mismatches.isEmpty() ? Optional.empty() : Optional.of(new RowDifference(mismatches));
     }
 
-    private static Claim claim(DataColumn column, @Nullable RowValues left, @Nullable RowValues right) {
-        long one = column.written(left);
-        long other = column.written(right);
-        long ahead = Math.max(one, other);
-        long behind = Math.min(one, other);
-        if (!column.single() || one == other) {
-            String versions = version(column, left) + "|" + version(column, right);
-            return new Claim(column.name() + ":" + Digest.of(versions).brief(), ahead, DataColumn.NEVER);
+    private static ColumnMismatch describeMismatch(DataColumn column, @Nullable RowValues left, @Nullable RowValues right) {
+        long leftWriteTime = column.readWriteTime(left);
+        long rightWriteTime = column.readWriteTime(right);
+        long newerWriteTime = Math.max(leftWriteTime, rightWriteTime);
+        long olderWriteTime = Math.min(leftWriteTime, rightWriteTime);
+        if (!column.lastWriteWins() || leftWriteTime == rightWriteTime) {
+            String versions = describeVersion(column, left) + "|" + describeVersion(column, right);
+            return new ColumnMismatch(column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
         }
-        String side = one < other ? "left" : "right";
+        String side = leftWriteTime < rightWriteTime ? "left" : "right";
         // If the lagging side has no value, it may have received a deletion. The signature then depends on the other
         // side's write time.
-        return new Claim(
-                column.name() + ":" + side + (behind == DataColumn.NEVER ? " lacks " + ahead : " has " + behind),
-                ahead,
-                behind);
+        return new ColumnMismatch(
+                column.name() + ":" + side + (olderWriteTime == DataColumn.NEVER_WRITTEN ? " lacks " + newerWriteTime : " has " + olderWriteTime),
+                newerWriteTime,
+                olderWriteTime);
     }
 
-    private static String version(DataColumn column, @Nullable RowValues row) {
-        ByteBuffer value = column.value(row);
+    private static String describeVersion(DataColumn column, @Nullable RowValues row) {
+        ByteBuffer value = column.readValue(row);
         if (value == null) {
             return "";
         }
         byte[] bytes = new byte[value.remaining()];
         value.duplicate().get(bytes);
-        return Digest.of(bytes).brief() + column.written(row);
+        return Digest.of(bytes).brief() + column.readWriteTime(row);
     }
 
-    boolean has(String claim) {
-        return claims.stream().anyMatch(one -> one.text().equals(claim));
+    boolean hasMismatch(String signature) {
+        return mismatches.stream().anyMatch(mismatch -> mismatch.signature().equals(signature));
     }
 
-    Claim oldest() {
-        return claims.get(0);
+    ColumnMismatch oldestMismatch() {
+        return mismatches.get(0);
     }
 
     /** Returns the write time up to which all writes have reached both sides. */
-    long arrivedUntil() {
-        return claims.stream().mapToLong(Claim::behind).min().orElseThrow();
+    long replicatedUpTo() {
+        return mismatches.stream().mapToLong(ColumnMismatch::olderWriteTime).min().orElseThrow();
     }
 
     /** Returns the write time of the newest value that one side lacks. */
-    long newest() {
-        return claims.stream().mapToLong(Claim::ahead).max().orElseThrow();
+    long newestWriteTime() {
+        return mismatches.stream().mapToLong(ColumnMismatch::newerWriteTime).max().orElseThrow();
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  */
 record RowKey(PartitionKey partition, List<String> clustering) implements Comparable<RowKey> {
 
-    private static final String ROW = "/";
+    private static final String CLUSTERING_SEPARATOR = "/";
 
     RowKey {
         clustering = List.copyOf(clustering);
@@ -18,12 +18,12 @@ record RowKey(PartitionKey partition, List<String> clustering) implements Compar
 
     /** Parses the format of {@link #toString}. Jackson finds this method by its name. */
     static RowKey fromString(String text) {
-        int row = text.indexOf(ROW);
-        return row < 0
+        int separatorIndex = text.indexOf(CLUSTERING_SEPARATOR);
+        return separatorIndex < 0
                 ? new RowKey(PartitionKey.fromString(text), List.of())
                 : new RowKey(
-                        PartitionKey.fromString(text.substring(0, row)),
-                        List.of(text.substring(row + 1).split("\\.", -1)));
+                        PartitionKey.fromString(text.substring(0, separatorIndex)),
+                        List.of(text.substring(separatorIndex + 1).split("\\.", -1)));
     }
 
     /** Compares keys in an arbitrary but stable order. */
@@ -34,6 +34,6 @@ record RowKey(PartitionKey partition, List<String> clustering) implements Compar
 
     @Override
     public String toString() {
-        return clustering.isEmpty() ? partition.toString() : partition + ROW + String.join(".", clustering);
+        return clustering.isEmpty() ? partition.toString() : partition + CLUSTERING_SEPARATOR + String.join(".", clustering);
     }
 }

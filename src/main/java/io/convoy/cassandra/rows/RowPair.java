@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * @param staticRow whether the pair represents the static columns of its partition
  * @param resumable whether all earlier rows have been emitted too, so that a scan can resume after this one
  */
-record RowPair(@Nullable RowValues left, @Nullable RowValues right, boolean shared, boolean settled) {
+record RowPair(@Nullable RowValues left, @Nullable RowValues right, boolean staticRow, boolean resumable) {
 
-    RowValues any() {
+    RowValues anyPresentRow() {
         RowValues row = left == null ? right : left;
         if (row == null) {
             throw new IllegalStateException("A pair of rows without any");

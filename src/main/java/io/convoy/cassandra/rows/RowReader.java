@@ -18,14 +18,14 @@ import java.util.concurrent.CompletionStage;
 /** Reads a table in the same way as one datacenter's clients: at LOCAL_QUORUM, through one of its nodes. */
 final class RowReader implements RowSource {
 
-    private static final Duration LIMIT = Duration.ofSeconds(12);
-    private static final int FIRST_PAGE = 256;
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(12);
+    private static final int FIRST_PAGE_ROWS = 256;
 
     private final CqlSession session;
-    private final TableShape shape;
+    private final TableRowLayout shape;
     private final TableStatements statements;
 
-    RowReader(CqlSession session, TableShape shape) {
+    RowReader(CqlSession session, TableRowLayout shape) {
         this.session = session;
         this.shape = shape;
         this.statements = new TableStatements(shape);
@@ -36,39 +36,39 @@ final class RowReader implements RowSource {
      * is subject to a timeout and a tombstone limit.
      */
     @Override
-    public Iterator<RowValues> rows(Stretch stretch, StretchProgress from) {
+    public Iterator<RowValues> readRows(TokenSubrange subrange, SubrangeProgress progress) {
         List<BoundStatement> queries = new ArrayList<>();
-        from.last().ifPresent(last -> queries.addAll(restOfToken(last, from.token())));
-        long after = from.last().isPresent() ? from.token() : stretch.after();
-        queries.add(prepared(statements.between()).setLong(0, after).setLong(1, stretch.until()));
-        return new PagedRows(session, queries, Math.max(1, FIRST_PAGE >> from.failures()), from.failures() == 0);
+        progress.last().ifPresent(lastKey -> queries.addAll(queriesForRestOfToken(lastKey, progress.token())));
+        long startToken = progress.last().isPresent() ? progress.token() : subrange.after();
+        queries.add(prepareStatement(statements.selectTokenRange()).setLong(0, startToken).setLong(1, subrange.until()));
+        return new PagedRows(session, queries, Math.max(1, FIRST_PAGE_ROWS >> progress.failures()), progress.failures() == 0);
     }
 
     /**
      * Returns the queries for the rows that follow this row but have the same token: the rest of its partition, and
      * later partitions with that token.
      */
-    private List<BoundStatement> restOfToken(RowKey last, long token) {
+    private List<BoundStatement> queriesForRestOfToken(RowKey lastKey, long token) {
         List<BoundStatement> queries = new ArrayList<>();
-        if (shape.isClustered() && last.clustering().isEmpty()) {
-            queries.add(bound(statements.partition(), last.partition().hexValues()));
+        if (shape.isClustered() && lastKey.clustering().isEmpty()) {
+            queries.add(bindHexValues(statements.selectPartition(), lastKey.partition().hexValues()));
         }
-        for (int alike = last.clustering().size() - 1; alike >= 0; alike--) {
-            List<String> values = new ArrayList<>(last.partition().hexValues());
-            values.addAll(last.clustering().subList(0, alike + 1));
-            queries.add(bound(statements.behind(alike), values));
+        for (int equalColumns = lastKey.clustering().size() - 1; equalColumns >= 0; equalColumns--) {
+            List<String> values = new ArrayList<>(lastKey.partition().hexValues());
+            values.addAll(lastKey.clustering().subList(0, equalColumns + 1));
+            queries.add(bindHexValues(statements.selectRowsAfter(equalColumns), values));
         }
-        partitions(token).stream()
-                .filter(partition -> partition.compareTo(last.partition()) > 0)
+        readPartitionKeys(token).stream()
+                .filter(partition -> partition.compareTo(lastKey.partition()) > 0)
                 .sorted()
-                .forEach(partition -> queries.add(bound(statements.partition(), partition.hexValues())));
+                .forEach(partition -> queries.add(bindHexValues(statements.selectPartition(), partition.hexValues())));
         return queries;
     }
 
-    private List<PartitionKey> partitions(long token) {
-        BoundStatement query = prepared(statements.partitionsOfOneToken()).setLong(0, token);
+    private List<PartitionKey> readPartitionKeys(long token) {
+        BoundStatement query = prepareStatement(statements.selectPartitionsOfToken()).setLong(0, token);
         List<PartitionKey> partitions = new ArrayList<>();
-        PagedRows.arrived(session.executeAsync(query).toCompletableFuture())
+        PagedRows.awaitResult(session.executeAsync(query).toCompletableFuture())
                 .currentPage()
                 .forEach(row -> partitions.add(PartitionKey.of(shape.partitionKey().stream()
                         .map(column -> Optional.ofNullable(row.getBytesUnsafe(row.firstIndexOf('"' + column + '"')))
@@ -78,19 +78,19 @@ final class RowReader implements RowSource {
     }
 
     @Override
-    public CompletionStage<Optional<RowValues>> row(RowKey key) {
+    public CompletionStage<Optional<RowValues>> readRow(RowKey key) {
         List<String> values = new ArrayList<>(key.partition().hexValues());
         values.addAll(key.clustering());
-        String query = key.clustering().isEmpty() ? statements.partition() : statements.row();
-        return session.executeAsync(bound(query, values).setPageSize(1)).thenApply(RowReader::first);
+        String query = key.clustering().isEmpty() ? statements.selectPartition() : statements.selectRow();
+        return session.executeAsync(bindHexValues(query, values).setPageSize(1)).thenApply(RowReader::firstRow);
     }
 
-    private static Optional<RowValues> first(AsyncResultSet rows) {
+    private static Optional<RowValues> firstRow(AsyncResultSet rows) {
         return Optional.ofNullable(rows.one()).map(row -> row::getBytesUnsafe);
     }
 
-    private BoundStatement bound(String query, List<String> hexValues) {
-        BoundStatement statement = prepared(query);
+    private BoundStatement bindHexValues(String query, List<String> hexValues) {
+        BoundStatement statement = prepareStatement(query);
         for (int i = 0; i < hexValues.size(); i++) {
             statement =
                     statement.setBytesUnsafe(i, ByteBuffer.wrap(HexFormat.of().parseHex(hexValues.get(i))));
@@ -99,13 +99,13 @@ final class RowReader implements RowSource {
     }
 
     /** Prepares and binds a query. The driver caches prepared statements for each session. */
-    private BoundStatement prepared(String query) {
+    private BoundStatement prepareStatement(String query) {
         try {
             return session.prepare(query)
                     .bind()
                     .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM)
                     .setIdempotent(true)
-                    .setTimeout(LIMIT);
+                    .setTimeout(QUERY_TIMEOUT);
         } catch (DriverException e) {
             throw new UnreachableException("It cannot be read", e);
         }

@@ -14,11 +14,11 @@ interface RowSource {
      * Returns the rows of a token subrange in Cassandra's order, starting after the position that the comparison has
      * reached.
      */
-    Iterator<RowValues> rows(Stretch stretch, StretchProgress from);
+    Iterator<RowValues> readRows(TokenSubrange subrange, SubrangeProgress progress);
 
     /**
      * Reads the current version of one row. For the key of a partition's static columns, it returns any row of the
      * partition.
      */
-    CompletionStage<Optional<RowValues>> row(RowKey key);
+    CompletionStage<Optional<RowValues>> readRow(RowKey key);
 }

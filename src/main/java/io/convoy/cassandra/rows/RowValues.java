@@ -8,5 +8,5 @@ import org.jspecify.annotations.Nullable;
 interface RowValues {
 
     @Nullable
-    ByteBuffer at(int place);
+    ByteBuffer bytesAt(int position);
 }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.rows;
 
 import io.convoy.cassandra.model.Cql;
-import io.convoy.cassandra.rows.TableShape.Clustering;
+import io.convoy.cassandra.rows.TableRowLayout.ClusteringColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,78 +11,78 @@ import java.util.stream.Stream;
  * Builds the CQL queries that read a table. All row queries select the same columns, in the order that {@link
  * TableRowLayout} expects.
  */
-record TableStatements(TableShape shape) {
+record TableStatements(TableRowLayout shape) {
 
     /** Returns the query for the rows after one token and up to another, in token order. */
-    String between() {
-        return select() + " WHERE " + token() + " > ? AND " + token() + " <= ?";
+    String selectTokenRange() {
+        return selectAllColumns() + " WHERE " + tokenExpression() + " > ? AND " + tokenExpression() + " <= ?";
     }
 
-    String partition() {
-        return select() + " WHERE " + equal(shape.partitionKey());
+    String selectPartition() {
+        return selectAllColumns() + " WHERE " + equalityConditions(shape.partitionKey());
     }
 
     /** Returns the query for one row, identified by its full primary key. */
-    String row() {
+    String selectRow() {
         return shape.isClustered()
-                ? partition() + " AND "
-                        + equal(shape.clustering().stream()
-                                .map(Clustering::name)
+                ? selectPartition() + " AND "
+                        + equalityConditions(shape.clustering().stream()
+                                .map(ClusteringColumn::name)
                                 .toList())
-                : partition();
+                : selectPartition();
     }
 
     /**
      * Returns the query for the rows that follow a given row and share its first {@code equalColumns} clustering
      * values. The queries for all prefix lengths together return the rest of the partition.
      */
-    String behind(int alike) {
-        List<String> same = shape.clustering().subList(0, alike).stream()
-                .map(Clustering::name)
+    String selectRowsAfter(int equalColumns) {
+        List<String> prefixColumns = shape.clustering().subList(0, equalColumns).stream()
+                .map(ClusteringColumn::name)
                 .toList();
-        Clustering next = shape.clustering().get(alike);
-        List<String> where = new ArrayList<>(List.of(equal(shape.partitionKey())));
-        if (!same.isEmpty()) {
-            where.add(equal(same));
+        ClusteringColumn nextColumn = shape.clustering().get(equalColumns);
+        List<String> conditions = new ArrayList<>(List.of(equalityConditions(shape.partitionKey())));
+        if (!prefixColumns.isEmpty()) {
+            conditions.add(equalityConditions(prefixColumns));
         }
-        where.add(Cql.name(next.name()) + (next.descending() ? " < ?" : " > ?"));
-        return select() + " WHERE " + String.join(" AND ", where);
+        conditions.add(Cql.quoteIdentifier(nextColumn.name()) + (nextColumn.descending() ? " < ?" : " > ?"));
+        return selectAllColumns() + " WHERE " + String.join(" AND ", conditions);
     }
 
     /** Returns the query for the partition keys that have a given token. There is usually only one. */
-    String partitionsOfOneToken() {
-        return "SELECT DISTINCT " + names(shape.partitionKey()) + from() + " WHERE " + token() + " = ?";
+    String selectPartitionsOfToken() {
+        return "SELECT DISTINCT " + joinNames(shape.partitionKey()) + fromClause() + " WHERE " + tokenExpression() + " = ?";
     }
 
-    private String select() {
+    private String selectAllColumns() {
         Stream<String> key = Stream.concat(
-                shape.partitionKey().stream(), shape.clustering().stream().map(Clustering::name));
+                shape.partitionKey().stream(), shape.clustering().stream().map(ClusteringColumn::name));
         Stream<String> data =
-                Stream.concat(shape.shared().stream(), shape.own().stream()).map(TableStatements::parts);
-        return "SELECT " + token() + ", "
-                + Stream.concat(key.map(Cql::name), data).collect(Collectors.joining(", ")) + from();
+                Stream.concat(shape.staticColumns().stream(), shape.regularColumns().stream()).map(TableStatements::columnSelectors);
+        return "SELECT " + tokenExpression() + ", "
+                + Stream.concat(key.map(Cql::quoteIdentifier), data).collect(Collectors.joining(", ")) + fromClause();
     }
 
-    private static String parts(DataColumn column) {
-        String name = Cql.name(column.name());
-        return column.timed() ? name + ", " + column.clock() + "(" + name + "), ttl(" + name + ")" : name;
+    private static String columnSelectors(DataColumn column) {
+        String name = Cql.quoteIdentifier(column.name());
+        return column.hasWriteTime() ? name + ", " + column.writeTimeFunction() + "(" + name + "), ttl(" + name + ")" : name;
     }
 
-    private String token() {
-        return "token(" + names(shape.partitionKey()) + ")";
+    private String tokenExpression() {
+        return "token(" + joinNames(shape.partitionKey()) + ")";
     }
 
-    private String from() {
+    private String fromClause() {
         int dot = shape.name().indexOf('.');
-        return " FROM " + Cql.name(shape.name().substring(0, dot)) + "."
-                + Cql.name(shape.name().substring(dot + 1));
+        return " FROM " + Cql.quoteIdentifier(shape.name().substring(0, dot)) + "."
+                + Cql.quoteIdentifier(shape.name().substring(dot + 1));
     }
 
-    private static String equal(List<String> columns) {
-        return columns.stream().map(column -> Cql.name(column) + " = ?").collect(Collectors.joining(" AND "));
+    private static String equalityConditions(List<String> columns) {
+        return columns.stream().map(column -> Cql.quoteIdentifier(column) + " = ?").collect(Collectors.joining(" AND "));
     }
 
-    private static String names(List<String> columns) {
-        return columns.stream().map(Cql::name).collect(Collectors.joining(", "));
+    private static String joinNames(List<String> columns) {
+        return columns.stream().map(Cql::quoteIdentifier).collect(Collectors.joining(", "));
     }
 }

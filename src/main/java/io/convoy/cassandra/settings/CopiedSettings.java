@@ -12,7 +12,7 @@ import java.util.Properties;
  */
 final class CopiedSettings {
 
-    private static final Properties DEFAULTS = load();
+    private static final Properties DEFAULTS = loadDefaults();
 
     private CopiedSettings() {}
 
@@ -21,9 +21,9 @@ final class CopiedSettings {
      * value.
      */
     static boolean isNeeded(String key, String value) {
-        String builtIn = DEFAULTS.getProperty(key);
-        if (builtIn != null) {
-            return !SettingValues.areEquivalent(key, builtIn, value);
+        String defaultValue = DEFAULTS.getProperty(key);
+        if (defaultValue != null) {
+            return !SettingValues.areEquivalent(key, defaultValue, value);
         }
         // An entry of a map is copied if the map is listed.
         for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
@@ -34,11 +34,11 @@ final class CopiedSettings {
         return false;
     }
 
-    private static Properties load() {
-        try (InputStream text =
+    private static Properties loadDefaults() {
+        try (InputStream input =
                 Objects.requireNonNull(CopiedSettings.class.getResourceAsStream("copied-settings.properties"))) {
             Properties defaults = new Properties();
-            defaults.load(text);
+            defaults.load(input);
             return defaults;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -21,39 +21,39 @@ import java.util.stream.Collectors;
  * @param values the keys that are set; nested keys are joined by dots, and lists are JSON
  * @param unsetKeys the keys that the node knows but that have no value
  */
-public record EffectiveSettings(Map<String, String> values, Set<String> otherKeys) {
+public record EffectiveSettings(Map<String, String> values, Set<String> unsetKeys) {
 
     public static final EffectiveSettings UNKNOWN = new EffectiveSettings(Map.of(), Set.of());
 
     private static final String REDACTED = "<REDACTED>";
     private static final String CLIENT_TLS = "client_encryption_options.";
     private static final String SERVER_TLS = "server_encryption_options.";
-    private static final Pattern TLS_SWITCH =
+    private static final Pattern TLS_FLAG_KEY =
             Pattern.compile(".*\\.(enabled|internode_encryption|optional|require_.*)");
-    private static final Pattern STORE = Pattern.compile(".*\\.(keystore|truststore|outbound_keystore)");
-    private static final Pattern MAP =
+    private static final Pattern KEYSTORE_KEY = Pattern.compile(".*\\.(keystore|truststore|outbound_keystore)");
+    private static final Pattern MAP_VALUED_KEY =
             Pattern.compile(".*\\.parameters|memtable\\.configurations|sstable\\.format|startup_checks");
 
     public EffectiveSettings {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
-        otherKeys = Set.copyOf(otherKeys);
+        unsetKeys = Set.copyOf(unsetKeys);
     }
 
     /** Parses the rows of {@code system_views.settings}, given as the printed value, if any, for each name. */
     public static EffectiveSettings of(Map<String, Optional<String>> rows) {
         Map<String, String> values = new TreeMap<>();
         Set<String> keys = new HashSet<>();
-        rows.forEach((name, printed) -> {
+        rows.forEach((name, printedValue) -> {
             // The node derives server_encryption_options.enabled from internode_encryption, and warns if a file sets
             // it.
             if (!SettingKeys.isFormerName(name) && !name.equals(SERVER_TLS + "enabled")) {
-                keys.add(SettingKeys.canonical(name));
-                printed.ifPresent(text -> SettingValues.flatten(SettingKeys.canonical(name), text, values));
+                keys.add(SettingKeys.canonicalName(name));
+                printedValue.ifPresent(text -> SettingValues.addFlattened(SettingKeys.canonicalName(name), text, values));
             }
         });
-        SettingKeys.AUTH_CLASSES.forEach((key, implied) -> {
+        SettingKeys.AUTH_CLASSES.forEach((key, defaultClass) -> {
             if (keys.contains(key)) {
-                values.putIfAbsent(key, implied);
+                values.putIfAbsent(key, defaultClass);
             }
         });
         if (keys.contains("storage_compatibility_mode")) {
@@ -72,29 +72,29 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
      */
     private static void removeUnusedEncryptionOptions(Map<String, String> values) {
         Predicate<String> isOn = key -> Boolean.parseBoolean(values.get(key));
-        boolean clients = isOn.test(CLIENT_TLS + "enabled") || isOn.test(CLIENT_TLS + "optional");
-        boolean clientCertificates = isOn.test(CLIENT_TLS + "require_client_auth");
-        boolean peers = !values.getOrDefault(SERVER_TLS + "internode_encryption", "none")
+        boolean clientTlsUsed = isOn.test(CLIENT_TLS + "enabled") || isOn.test(CLIENT_TLS + "optional");
+        boolean clientCertificatesRequired = isOn.test(CLIENT_TLS + "require_client_auth");
+        boolean internodeTlsUsed = !values.getOrDefault(SERVER_TLS + "internode_encryption", "none")
                         .equals("none")
                 || isOn.test(SERVER_TLS + "optional");
-        boolean files = isOn.test("transparent_data_encryption_options.enabled");
+        boolean dataEncryptionUsed = isOn.test("transparent_data_encryption_options.enabled");
         values.keySet()
-                .removeIf(key -> !TLS_SWITCH.matcher(key).matches()
-                        && ((!clients && key.startsWith(CLIENT_TLS))
-                                || (!clientCertificates && key.startsWith(CLIENT_TLS + "truststore"))
-                                || (!peers && key.startsWith(SERVER_TLS))
-                                || (!files && key.startsWith("transparent_data_encryption_options."))));
-        values.replaceAll((key, value) -> (!clients && key.startsWith(CLIENT_TLS + "require_"))
-                        || (!peers && key.startsWith(SERVER_TLS + "require_"))
+                .removeIf(key -> !TLS_FLAG_KEY.matcher(key).matches()
+                        && ((!clientTlsUsed && key.startsWith(CLIENT_TLS))
+                                || (!clientCertificatesRequired && key.startsWith(CLIENT_TLS + "truststore"))
+                                || (!internodeTlsUsed && key.startsWith(SERVER_TLS))
+                                || (!dataEncryptionUsed && key.startsWith("transparent_data_encryption_options."))));
+        values.replaceAll((key, value) -> (!clientTlsUsed && key.startsWith(CLIENT_TLS + "require_"))
+                        || (!internodeTlsUsed && key.startsWith(SERVER_TLS + "require_"))
                 ? "false"
                 : value);
         // A PEM-based SSL context factory takes its keys from its parameters instead of from keystores.
-        for (String side : List.of(CLIENT_TLS, SERVER_TLS)) {
-            if (values.containsKey(side + "ssl_context_factory.parameters.private_key")) {
-                values.keySet().removeIf(key -> key.startsWith(side + "keystore"));
+        for (String prefix : List.of(CLIENT_TLS, SERVER_TLS)) {
+            if (values.containsKey(prefix + "ssl_context_factory.parameters.private_key")) {
+                values.keySet().removeIf(key -> key.startsWith(prefix + "keystore"));
             }
-            if (values.containsKey(side + "ssl_context_factory.parameters.trusted_certificates")) {
-                values.keySet().removeIf(key -> key.startsWith(side + "truststore"));
+            if (values.containsKey(prefix + "ssl_context_factory.parameters.trusted_certificates")) {
+                values.keySet().removeIf(key -> key.startsWith(prefix + "truststore"));
             }
         }
     }
@@ -107,7 +107,7 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         Set<String> keys = new TreeSet<>();
         nodes.forEach(node -> {
             keys.addAll(node.values.keySet());
-            keys.addAll(node.otherKeys);
+            keys.addAll(node.unsetKeys);
         });
         Map<String, String> values = new TreeMap<>();
         for (String key : keys) {
@@ -133,9 +133,9 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
     }
 
     /** Returns whether the key is set to a value that is equivalent to the given one. */
-    public boolean has(String key, String value) {
+    public boolean hasValue(String key, String value) {
         return find(key)
-                .filter(own -> SettingValues.areEquivalent(key, own, value))
+                .filter(actualValue -> SettingValues.areEquivalent(key, actualValue, value))
                 .isPresent();
     }
 
@@ -144,42 +144,42 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
      * authentication is safe in both cases.
      */
     public boolean requiresLogin() {
-        return !has(SettingKeys.AUTHENTICATOR, "AllowAllAuthenticator");
+        return !hasValue(SettingKeys.AUTHENTICATOR, "AllowAllAuthenticator");
     }
 
     /** Returns whether this version of Cassandra accepts the key with a single value or a list. */
-    public boolean accepts(String key) {
-        if (MAP.matcher(key).matches()) {
+    public boolean acceptsKey(String key) {
+        if (MAP_VALUED_KEY.matcher(key).matches()) {
             return false;
         }
         return values.containsKey(key)
-                || otherKeys.contains(key)
-                || otherKeys.stream()
-                        .anyMatch(map ->
-                                key.startsWith(map + ".") && MAP.matcher(map).matches());
+                || unsetKeys.contains(key)
+                || unsetKeys.stream()
+                        .anyMatch(mapKey ->
+                                key.startsWith(mapKey + ".") && MAP_VALUED_KEY.matcher(mapKey).matches());
     }
 
     /**
      * Returns these settings with the overrides applied. Settings that depend on a replaced value, such as the
      * parameters of a replaced class, are removed.
      */
-    public EffectiveSettings with(Map<String, String> overrides) {
+    public EffectiveSettings withOverrides(Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>(values);
         overrides.forEach((key, value) -> {
-            if (!has(key, value)) {
-                String dependent = key.equals("commitlog_sync") ? "commitlog_sync_" : parametersOf(key);
-                merged.keySet().removeIf(other -> other.startsWith(dependent));
+            if (!hasValue(key, value)) {
+                String dependentPrefix = key.equals("commitlog_sync") ? "commitlog_sync_" : parameterPrefixOf(key);
+                merged.keySet().removeIf(otherKey -> otherKey.startsWith(dependentPrefix));
             }
         });
         merged.putAll(overrides);
-        return new EffectiveSettings(merged, otherKeys);
+        return new EffectiveSettings(merged, unsetKeys);
     }
 
     /** Returns the settings that another machine's {@code cassandra.yaml} needs in order to behave like this node. */
-    public Map<String, String> portable() {
+    public Map<String, String> portableSettings() {
         Map<String, String> portable = new TreeMap<>(values);
         portable.entrySet()
-                .removeIf(setting -> !STORE.matcher(setting.getKey()).matches()
+                .removeIf(setting -> !KEYSTORE_KEY.matcher(setting.getKey()).matches()
                         && !CopiedSettings.isNeeded(setting.getKey(), setting.getValue())
                         && !isClassWithParameters(setting.getKey()));
         return portable;
@@ -190,12 +190,12 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
      * the default.
      */
     private boolean isClassWithParameters(String key) {
-        String parameters = parametersOf(key);
+        String parameterPrefix = parameterPrefixOf(key);
         return !SettingKeys.isHostSpecific(key)
-                && values.keySet().stream().anyMatch(other -> other.startsWith(parameters));
+                && values.keySet().stream().anyMatch(otherKey -> otherKey.startsWith(parameterPrefix));
     }
 
-    private static String parametersOf(String classKey) {
+    private static String parameterPrefixOf(String classKey) {
         return classKey.replaceFirst("\\.class_name$", "") + ".parameters.";
     }
 }

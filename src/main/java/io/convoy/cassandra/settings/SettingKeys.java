@@ -121,7 +121,7 @@ public final class SettingKeys {
      * Returns the single name that Convoy uses for a setting. Cassandra 5.0 knows some under two names, such as {@code
      * authenticator} and {@code authenticator.class_name}.
      */
-    public static String canonical(String key) {
+    public static String canonicalName(String key) {
         String parent = key.replaceFirst("\\.class_name$", "");
         return AUTH_CLASSES.containsKey(parent) ? parent : key;
     }

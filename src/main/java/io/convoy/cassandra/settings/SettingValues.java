@@ -22,9 +22,9 @@ public final class SettingValues {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern QUANTITY = Pattern.compile("(-?\\d{1,20}(?:\\.\\d{1,20})?)(\\p{L}*)(/s)?");
-    private static final Pattern OWN_PACKAGE = Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
+    private static final Pattern CASSANDRA_PACKAGE = Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
     private static final Pattern MEMTABLE = Pattern.compile("(?s)(?:([^+{]+)\\+)?([^{]*)(\\{.*})?");
-    private static final Map<String, Long> NANOSECONDS = Map.of(
+    private static final Map<String, Long> NANOS_BY_UNIT = Map.of(
             "ns", 1L,
             "us", 1_000L,
             "µs", 1_000L,
@@ -33,7 +33,7 @@ public final class SettingValues {
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L,
             "d", 86_400_000_000_000L);
-    private static final Map<String, Long> BYTES = Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
+    private static final Map<String, Long> BYTES_BY_UNIT = Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
 
     private SettingValues() {}
 
@@ -41,29 +41,29 @@ public final class SettingValues {
      * Returns whether two values of a key are equal, ignoring units, the case of booleans, the order of lists and
      * Cassandra's package names.
      */
-    public static boolean areEquivalent(String key, String one, String other) {
-        return one.equals(other)
-                || (!key.equals("cluster_name") && normalise(key, one).equals(normalise(key, other)));
+    public static boolean areEquivalent(String key, String first, String second) {
+        return first.equals(second)
+                || (!key.equals("cluster_name") && normalise(key, first).equals(normalise(key, second)));
     }
 
     /** Removes the package from one of Cassandra's own class names. Any other name is returned unchanged. */
     public static String shortClassName(String className) {
-        return OWN_PACKAGE.matcher(className).replaceFirst("");
+        return CASSANDRA_PACKAGE.matcher(className).replaceFirst("");
     }
 
     /** Parses a size such as {@code 16MiB} into bytes, and returns empty for any other value. */
-    public static Optional<BigDecimal> bytes(String value) {
+    public static Optional<BigDecimal> parseBytes(String value) {
         Matcher quantity = QUANTITY.matcher(value);
-        return quantity.matches() && quantity.group(3) == null ? scale(quantity, BYTES) : Optional.empty();
+        return quantity.matches() && quantity.group(3) == null ? convertToBaseUnit(quantity, BYTES_BY_UNIT) : Optional.empty();
     }
 
     /** Returns whether two values are of the same kind: boolean, number, duration, size, rate or list. */
-    public static boolean isSameKind(String key, String one, String other) {
-        return kind(key, one).equals(kind(key, other));
+    public static boolean isSameKind(String key, String first, String second) {
+        return describeKind(key, first).equals(describeKind(key, second));
     }
 
     /** Describes the kind of a value for a message, such as "a list". The result is empty for free text. */
-    public static String kind(String key, String value) {
+    public static String describeKind(String key, String value) {
         String normalised = normalise(key, value);
         if (normalised.equals("true") || normalised.equals("false")) {
             return "true or false";
@@ -88,7 +88,7 @@ public final class SettingValues {
             return value.toLowerCase(Locale.ROOT);
         }
         if (isEnclosed(value, '[', ']')) {
-            return new TreeSet<>(items(value)).toString();
+            return new TreeSet<>(parseList(value)).toString();
         }
         // Cassandra prints these periods as seconds without a unit.
         Matcher quantity =
@@ -97,14 +97,14 @@ public final class SettingValues {
             return shortClassName(value);
         }
         String perSecond = quantity.group(3) == null ? "" : "/s";
-        return scale(quantity, Map.of("", 1L))
+        return convertToBaseUnit(quantity, Map.of("", 1L))
                 .map(BigDecimal::toPlainString)
-                .or(() -> scale(quantity, NANOSECONDS).map(amount -> amount.toPlainString() + "ns"))
-                .or(() -> scale(quantity, BYTES).map(amount -> amount.toPlainString() + "B" + perSecond))
+                .or(() -> convertToBaseUnit(quantity, NANOS_BY_UNIT).map(amount -> amount.toPlainString() + "ns"))
+                .or(() -> convertToBaseUnit(quantity, BYTES_BY_UNIT).map(amount -> amount.toPlainString() + "B" + perSecond))
                 .orElse(value);
     }
 
-    private static Optional<BigDecimal> scale(Matcher quantity, Map<String, Long> units) {
+    private static Optional<BigDecimal> convertToBaseUnit(Matcher quantity, Map<String, Long> units) {
         return Optional.ofNullable(units.get(quantity.group(2))).map(factor -> new BigDecimal(quantity.group(1))
                 .multiply(BigDecimal.valueOf(factor))
                 .stripTrailingZeros());
@@ -114,18 +114,18 @@ public final class SettingValues {
      * Adds a printed value to {@code settings} in the format of an order: a map becomes one dotted key for each entry,
      * and a list becomes JSON.
      */
-    static void flatten(String key, String printed, Map<String, String> settings) {
+    static void addFlattened(String key, String printed, Map<String, String> settings) {
         if (key.equals("cluster_name") || key.contains(".parameters.") || SettingKeys.isSecret(key)) {
             settings.put(key, printed);
         } else if (isEnclosed(printed, '{', '}')) {
             // Parameters are plain strings. A stray bracket in one must not make the next, perhaps a password, part of
             // its value.
-            entries(printed, !key.endsWith(".parameters"))
-                    .forEach((name, value) -> flatten(key + "." + name, value, settings));
+            parseMap(printed, !key.endsWith(".parameters"))
+                    .forEach((name, value) -> addFlattened(key + "." + name, value, settings));
         } else if (key.matches("memtable\\.configurations\\.[^.]+")) {
-            flattenMemtable(key, printed, settings);
+            addMemtableConfiguration(key, printed, settings);
         } else if (isEnclosed(printed, '[', ']')) {
-            settings.put(key, JSON.valueToTree(items(printed)).toString());
+            settings.put(key, JSON.valueToTree(parseList(printed)).toString());
         } else {
             settings.put(key, printed);
         }
@@ -135,38 +135,38 @@ public final class SettingValues {
      * Flattens a memtable configuration, which Cassandra prints as {@code parent+ClassName{parameters}} with each part
      * optional.
      */
-    private static void flattenMemtable(String key, String printed, Map<String, String> settings) {
+    private static void addMemtableConfiguration(String key, String printed, Map<String, String> settings) {
         Matcher parts = MEMTABLE.matcher(printed);
         if (parts.matches()) {
             List<String> names = List.of("inherits", "class_name", "parameters");
             for (int i = 0; i < names.size(); i++) {
                 String part = parts.group(i + 1);
                 if (part != null && !part.isEmpty()) {
-                    flatten(key + "." + names.get(i), part, settings);
+                    addFlattened(key + "." + names.get(i), part, settings);
                 }
             }
         }
     }
 
-    private static List<String> items(String list) {
+    private static List<String> parseList(String list) {
         Optional<JsonNode> json = parseJson(list);
         if (json.isEmpty()) {
-            return split(list, ", ", false);
+            return splitCollection(list, ", ", false);
         }
         List<String> items = new ArrayList<>();
-        json.get().forEach(item -> items.add(text(item)));
+        json.get().forEach(item -> items.add(nodeToText(item)));
         return items;
     }
 
-    private static Map<String, String> entries(String map, boolean isNested) {
+    private static Map<String, String> parseMap(String map, boolean isNested) {
         Map<String, String> entries = new TreeMap<>();
         Optional<JsonNode> json = parseJson(map);
         if (json.isPresent()) {
             json.get().properties().stream()
                     .filter(entry -> !entry.getValue().isNull())
-                    .forEach(entry -> entries.put(entry.getKey(), text(entry.getValue())));
+                    .forEach(entry -> entries.put(entry.getKey(), nodeToText(entry.getValue())));
         } else {
-            for (String entry : split(map, ", [\\w.-]+=", isNested)) {
+            for (String entry : splitCollection(map, ", [\\w.-]+=", isNested)) {
                 String[] parts = entry.split("=", 2);
                 if (parts.length == 2) {
                     entries.put(parts[0], parts[1]);
@@ -177,8 +177,8 @@ public final class SettingValues {
     }
 
     /** Splits the output of Java's {@code toString()} of a collection at the commas outside nested collections. */
-    private static List<String> split(String collection, String boundary, boolean isNested) {
-        Matcher next = Pattern.compile(boundary).matcher(collection);
+    private static List<String> splitCollection(String collection, String boundary, boolean isNested) {
+        Matcher boundaryMatcher = Pattern.compile(boundary).matcher(collection);
         List<String> parts = new ArrayList<>();
         int end = collection.length() - 1;
         int start = 1;
@@ -191,7 +191,7 @@ public final class SettingValues {
                 depth--;
             } else if ((depth == 0 || !isNested)
                     && character == ','
-                    && next.region(i, end).lookingAt()) {
+                    && boundaryMatcher.region(i, end).lookingAt()) {
                 parts.add(collection.substring(start, i));
                 start = i + 2;
             }
@@ -214,7 +214,7 @@ public final class SettingValues {
         }
     }
 
-    private static String text(JsonNode node) {
+    private static String nodeToText(JsonNode node) {
         return node.isValueNode() ? node.asText() : node.toString();
     }
 

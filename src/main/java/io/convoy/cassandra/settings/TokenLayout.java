@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public final class TokenLayout {
 
-    private static final BigInteger RING = BigInteger.ONE.shiftLeft(Long.SIZE);
+    private static final BigInteger RING_SIZE = BigInteger.ONE.shiftLeft(Long.SIZE);
 
     /**
      * The factor by which a node's ownership may exceed its fair share before Convoy reports it. Rings with 256 random
@@ -29,19 +29,19 @@ public final class TokenLayout {
      */
     public static final double TOLERANCE = 1.25;
 
-    private final Map<String, BigInteger> slots;
-    private final BigInteger slotsInRound;
+    private final Map<String, BigInteger> slotByNode;
+    private final BigInteger slotsPerSegment;
     private final double largestShare;
 
     private TokenLayout(
-            Map<String, BigInteger> slots, BigInteger slotsInRound, Map<String, String> racks, int replicas) {
-        this.slots = slots;
-        this.slotsInRound = slotsInRound;
-        NavigableMap<Long, String> round = new TreeMap<>();
-        slots.forEach((node, slot) ->
-                round.put(RING.multiply(slot).divide(slotsInRound).longValue(), node));
+            Map<String, BigInteger> slotByNode, BigInteger slotsPerSegment, Map<String, String> rackByNode, int replicas) {
+        this.slotByNode = slotByNode;
+        this.slotsPerSegment = slotsPerSegment;
+        NavigableMap<Long, String> nodeByToken = new TreeMap<>();
+        slotByNode.forEach((node, slot) ->
+                nodeByToken.put(RING_SIZE.multiply(slot).divide(slotsPerSegment).longValue(), node));
         this.largestShare =
-                Collections.max(TokenOwnership.shares(round, racks, replicas).values());
+                Collections.max(TokenOwnership.computeShares(nodeByToken, rackByNode, replicas).values());
     }
 
     /**
@@ -49,32 +49,32 @@ public final class TokenLayout {
      *
      * @param rackByNode the rack of each node, by node name; must not be empty
      */
-    public static TokenLayout of(Map<String, String> racks, int replicas) {
-        Map<String, List<String>> byRack = new TreeMap<>();
-        new TreeMap<>(racks).forEach((node, rack) -> byRack.computeIfAbsent(rack, unused -> new ArrayList<>())
+    public static TokenLayout of(Map<String, String> rackByNode, int replicas) {
+        Map<String, List<String>> nodesByRack = new TreeMap<>();
+        new TreeMap<>(rackByNode).forEach((node, rack) -> nodesByRack.computeIfAbsent(rack, unused -> new ArrayList<>())
                 .add(node));
-        BigInteger turns = byRack.values().stream()
+        BigInteger slotsPerRack = nodesByRack.values().stream()
                 .map(nodes -> BigInteger.valueOf(nodes.size()))
-                .reduce(BigInteger.ONE, (one, other) -> one.multiply(other).divide(one.gcd(other)));
-        BigInteger slotsInRound = turns.multiply(BigInteger.valueOf(byRack.size()));
+                .reduce(BigInteger.ONE, (a, b) -> a.multiply(b).divide(a.gcd(b)));
+        BigInteger slotsPerSegment = slotsPerRack.multiply(BigInteger.valueOf(nodesByRack.size()));
 
         // Spacing the nodes evenly within each rack is best if every rack holds a full copy. Otherwise spacing all
         // nodes evenly is often better, so both are tried.
-        Map<String, BigInteger> evenInRack = new TreeMap<>();
-        BigInteger first = BigInteger.ZERO;
-        for (List<String> nodes : byRack.values()) {
-            BigInteger distance = slotsInRound.divide(BigInteger.valueOf(nodes.size()));
+        Map<String, BigInteger> slotsEvenPerRack = new TreeMap<>();
+        BigInteger rackOffset = BigInteger.ZERO;
+        for (List<String> nodes : nodesByRack.values()) {
+            BigInteger distance = slotsPerSegment.divide(BigInteger.valueOf(nodes.size()));
             for (int i = 0; i < nodes.size(); i++) {
-                evenInRack.put(nodes.get(i), first.add(distance.multiply(BigInteger.valueOf(i))));
+                slotsEvenPerRack.put(nodes.get(i), rackOffset.add(distance.multiply(BigInteger.valueOf(i))));
             }
-            first = first.add(BigInteger.ONE);
+            rackOffset = rackOffset.add(BigInteger.ONE);
         }
-        Map<String, BigInteger> evenInRing = new TreeMap<>();
-        evenInRack.entrySet().stream()
+        Map<String, BigInteger> slotsEvenOverall = new TreeMap<>();
+        slotsEvenPerRack.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
-                .forEachOrdered(node -> evenInRing.put(node.getKey(), BigInteger.valueOf(evenInRing.size())));
-        TokenLayout perRack = new TokenLayout(evenInRack, slotsInRound, racks, replicas);
-        TokenLayout perRing = new TokenLayout(evenInRing, BigInteger.valueOf(racks.size()), racks, replicas);
+                .forEachOrdered(node -> slotsEvenOverall.put(node.getKey(), BigInteger.valueOf(slotsEvenOverall.size())));
+        TokenLayout perRack = new TokenLayout(slotsEvenPerRack, slotsPerSegment, rackByNode, replicas);
+        TokenLayout perRing = new TokenLayout(slotsEvenOverall, BigInteger.valueOf(rackByNode.size()), rackByNode, replicas);
         return perRack.largestShare < perRing.largestShare - 1e-9 ? perRack : perRing;
     }
 
@@ -90,27 +90,27 @@ public final class TokenLayout {
      *     different tokens
      * @param usedTokens the tokens that the ring already has, none of which is assigned
      */
-    public Map<String, List<Long>> tokens(int perNode, String name, Set<Long> taken) {
-        for (long rotation = Long.parseLong(Digest.of(name).brief(), 16) + 1; ; rotation++) {
-            Map<String, List<Long>> tokens = rotated(perNode, rotation);
+    public Map<String, List<Long>> assignTokens(int tokensPerNode, String rotationSeed, Set<Long> usedTokens) {
+        for (long rotation = Long.parseLong(Digest.of(rotationSeed).brief(), 16) + 1; ; rotation++) {
+            Map<String, List<Long>> tokens = computeRotatedTokens(tokensPerNode, rotation);
             // Murmur3Partitioner reserves the lowest token.
             if (tokens.values().stream()
                     .flatMap(List::stream)
-                    .noneMatch(token -> token == Long.MIN_VALUE || taken.contains(token))) {
+                    .noneMatch(token -> token == Long.MIN_VALUE || usedTokens.contains(token))) {
                 return tokens;
             }
         }
     }
 
-    private Map<String, List<Long>> rotated(int perNode, long rotation) {
-        BigInteger all = slotsInRound.multiply(BigInteger.valueOf(perNode));
+    private Map<String, List<Long>> computeRotatedTokens(int tokensPerNode, long rotation) {
+        BigInteger totalSlots = slotsPerSegment.multiply(BigInteger.valueOf(tokensPerNode));
         Map<String, List<Long>> tokens = new TreeMap<>();
-        slots.forEach((node, slot) -> tokens.put(
+        slotByNode.forEach((node, slot) -> tokens.put(
                 node,
-                IntStream.range(0, perNode)
-                        .mapToObj(round ->
-                                slotsInRound.multiply(BigInteger.valueOf(round)).add(slot))
-                        .map(place -> RING.multiply(place).divide(all).longValue() + rotation)
+                IntStream.range(0, tokensPerNode)
+                        .mapToObj(segment ->
+                                slotsPerSegment.multiply(BigInteger.valueOf(segment)).add(slot))
+                        .map(slotIndex -> RING_SIZE.multiply(slotIndex).divide(totalSlots).longValue() + rotation)
                         .sorted()
                         .toList()));
         return tokens;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** Computes which share of a keyspace each node of one datacenter stores, as NetworkTopologyStrategy places replicas. */
 public final class TokenOwnership {
 
-    private static final double RING = 0x1p64;
+    private static final double RING_SIZE = 0x1p64;
 
     private TokenOwnership() {}
 
@@ -20,25 +20,25 @@ public final class TokenOwnership {
      * @param ring the node that holds each Murmur3 token of the datacenter
      * @param racks the rack of each of these nodes
      */
-    public static Map<String, Double> shares(NavigableMap<Long, String> ring, Map<String, String> racks, int replicas) {
+    public static Map<String, Double> computeShares(NavigableMap<Long, String> ring, Map<String, String> racks, int replicas) {
         List<Long> tokens = List.copyOf(ring.keySet());
         List<String> owners = List.copyOf(ring.values());
         Map<String, Double> shares = new TreeMap<>();
         owners.forEach(node -> shares.put(node, 0.0));
-        int wanted = Math.min(replicas, shares.size());
+        int replicaCount = Math.min(replicas, shares.size());
         int rackCount =
                 (int) shares.keySet().stream().map(racks::get).distinct().count();
         for (int i = 0; i < tokens.size(); i++) {
             // The difference overflows into the unsigned width; a single token owns the whole ring.
             long width = tokens.get(i) - tokens.get(Math.floorMod(i - 1, tokens.size()));
-            double share = width > 0 ? width / RING : 1 + width / RING;
-            Set<String> chosen = new HashSet<>();
+            double share = width > 0 ? width / RING_SIZE : 1 + width / RING_SIZE;
+            Set<String> replicaNodes = new HashSet<>();
             Set<String> usedRacks = new HashSet<>();
-            int repeats = wanted - rackCount;
-            for (int next = i; chosen.size() < wanted; next++) {
+            int allowedRackRepeats = replicaCount - rackCount;
+            for (int next = i; replicaNodes.size() < replicaCount; next++) {
                 String node = owners.get(next % owners.size());
-                if (!chosen.contains(node) && (usedRacks.add(racks.getOrDefault(node, "")) || repeats-- > 0)) {
-                    chosen.add(node);
+                if (!replicaNodes.contains(node) && (usedRacks.add(racks.getOrDefault(node, "")) || allowedRackRepeats-- > 0)) {
+                    replicaNodes.add(node);
                     shares.merge(node, share, Double::sum);
                 }
             }

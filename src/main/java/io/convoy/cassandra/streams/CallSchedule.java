@@ -30,114 +30,114 @@ import java.util.TreeMap;
 public final class CallSchedule {
 
     /** Limits the size of the range list that one call passes to Cassandra. */
-    private static final int MOST_RANGES = 2_000;
+    private static final int MAX_RANGES_PER_CALL = 2_000;
 
     /** Compensates for floating-point error in sums of fractions. */
-    private static final double ALMOST = 1.000001;
+    private static final double ROUNDING_MARGIN = 1.000001;
 
     /**
      * The number of sources that a call uses, if available, even if that exceeds its byte limit. With one source per
      * call, some sources would be idle.
      */
-    private static final int FEWEST_SOURCES = 4;
+    private static final int MIN_SOURCES_PER_CALL = 4;
 
     private final RebuildPlan plan;
     private final double bytesPerCall;
-    private final Map<String, Integer> readers = new HashMap<>();
-    private final Map<Lane, SomeReads> begun = new HashMap<>();
-    private final Map<String, Double> toSend = new HashMap<>();
+    private final Map<String, Integer> readerCountBySource = new HashMap<>();
+    private final Map<NodeKeyspace, RangeReadSet> remainingAfterStartedCalls = new HashMap<>();
+    private final Map<String, Double> bytesToSendBySource = new HashMap<>();
 
     /** The key for one new node's work on one keyspace. */
-    private record Lane(String target, String keyspace) {}
+    private record NodeKeyspace(String target, String keyspace) {}
 
     /**
      * Creates the schedule for one poll.
      *
      * @param openCalls the calls that nodes are currently running
      */
-    public CallSchedule(RebuildPlan plan, StreamedRanges ledger, Collection<RebuildCall> open, long bytesPerCall) {
+    public CallSchedule(RebuildPlan plan, StreamedRanges ledger, Collection<RebuildCall> openCalls, long bytesPerCall) {
         this.plan = plan;
         this.bytesPerCall = bytesPerCall;
-        open.forEach(call -> begin(call, ledger.of(call)));
+        openCalls.forEach(call -> recordStartedCall(call, ledger.readsOfCall(call)));
     }
 
-    private void begin(RebuildCall call, SomeReads reads) {
+    private void recordStartedCall(RebuildCall call, RangeReadSet reads) {
         plan.keyspaces().stream()
-                .filter(keyspace -> keyspace.copy().keyspace().equals(call.keyspace()))
-                .forEach(keyspace -> begun.put(
-                        new Lane(call.target(), call.keyspace()),
-                        left(call.target(), keyspace).without(reads)));
-        call.sources().forEach(source -> readers.merge(source, 1, Integer::sum));
+                .filter(keyspace -> keyspace.keyspaceToRebuild().keyspace().equals(call.keyspace()))
+                .forEach(keyspace -> remainingAfterStartedCalls.put(
+                        new NodeKeyspace(call.target(), call.keyspace()),
+                        remainingReads(call.target(), keyspace).without(reads)));
+        call.sources().forEach(source -> readerCountBySource.merge(source, 1, Integer::sum));
     }
 
     /**
      * Returns the node's next call, or empty if it has none left. The call is recorded as started, so the caller must
      * make it. This method is thread-safe.
      */
-    public synchronized Optional<RebuildCall> next(String target) {
+    public synchronized Optional<RebuildCall> nextCall(String target) {
         return plan.keyspaces().stream()
-                .filter(keyspace -> !left(target, keyspace).isEmpty())
-                .max(Comparator.<KeyspaceWork>comparingInt(keyspace -> keyspace.made(target) > 0 ? 1 : 0)
-                        .thenComparingLong(keyspace -> keyspace.copy().bytes()))
-                .map(keyspace -> next(target, keyspace));
+                .filter(keyspace -> !remainingReads(target, keyspace).isEmpty())
+                .max(Comparator.<KeyspaceRebuildWork>comparingInt(keyspace -> keyspace.countCompletedReads(target) > 0 ? 1 : 0)
+                        .thenComparingLong(keyspace -> keyspace.keyspaceToRebuild().bytesPerNode()))
+                .map(keyspace -> buildCall(target, keyspace));
     }
 
-    private SomeReads left(String target, KeyspaceWork keyspace) {
-        return begun.getOrDefault(new Lane(target, keyspace.copy().keyspace()), keyspace.left(target));
+    private RangeReadSet remainingReads(String target, KeyspaceRebuildWork keyspace) {
+        return remainingAfterStartedCalls.getOrDefault(new NodeKeyspace(target, keyspace.keyspaceToRebuild().keyspace()), keyspace.remainingReads(target));
     }
 
-    private RebuildCall next(String target, KeyspaceWork keyspace) {
+    private RebuildCall buildCall(String target, KeyspaceRebuildWork keyspace) {
         Map<String, List<Integer>> bySource = new TreeMap<>();
-        left(target, keyspace).forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
+        remainingReads(target, keyspace).forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
                 .add(range));
         double bytes = bySource.values().stream()
                 .flatMap(List::stream)
-                .mapToDouble(range -> keyspace.copy().bytes(range))
+                .mapToDouble(range -> keyspace.keyspaceToRebuild().estimateRangeBytes(range))
                 .sum();
-        Draft draft = new Draft(keyspace.copy(), Math.min(1, bytesPerCall / Math.max(1, bytes)));
+        CallBuilder builder = new CallBuilder(keyspace.keyspaceToRebuild(), Math.min(1, bytesPerCall / Math.max(1, bytes)));
         bySource.keySet().stream()
-                .sorted(Comparator.comparingDouble((String source) -> -urgency(source)))
-                .forEach(source -> draft.add(source, bySource.getOrDefault(source, List.of())));
-        RebuildCall call = draft.call(target);
-        begin(call, draft.reads(target));
+                .sorted(Comparator.comparingDouble((String source) -> -backlogPerReader(source)))
+                .forEach(source -> builder.addSource(source, bySource.getOrDefault(source, List.of())));
+        RebuildCall call = builder.toCall(target);
+        recordStartedCall(call, builder.toReadSet(target));
         return call;
     }
 
-    private double urgency(String source) {
-        if (toSend.isEmpty()) {
-            weigh();
+    private double backlogPerReader(String source) {
+        if (bytesToSendBySource.isEmpty()) {
+            computeBytesToSend();
         }
-        return toSend.getOrDefault(source, 0.0) / (1 + readers.getOrDefault(source, 0));
+        return bytesToSendBySource.getOrDefault(source, 0.0) / (1 + readerCountBySource.getOrDefault(source, 0));
     }
 
-    private void weigh() {
-        for (KeyspaceWork keyspace : plan.keyspaces()) {
-            for (String target : keyspace.copy().usual().sides().targets()) {
-                SomeReads reads = left(target, keyspace);
-                if (reads.isAllThatIsUsual()) {
-                    keyspace.copy()
-                            .usual()
-                            .of(target)
-                            .shares()
+    private void computeBytesToSend() {
+        for (KeyspaceRebuildWork keyspace : plan.keyspaces()) {
+            for (String target : keyspace.keyspaceToRebuild().defaultAssignment().rebuildNodes().targets()) {
+                RangeReadSet reads = remainingReads(target, keyspace);
+                if (reads.isExactlyDefault()) {
+                    keyspace.keyspaceToRebuild()
+                            .defaultAssignment()
+                            .readsOf(target)
+                            .sharesBySource()
                             .forEach((source, share) ->
-                                    toSend.merge(source, share * keyspace.copy().rows(), Double::sum));
+                                    bytesToSendBySource.merge(source, share * keyspace.keyspaceToRebuild().unreplicatedBytes(), Double::sum));
                 } else {
                     reads.forEach((range, source) ->
-                            toSend.merge(source, keyspace.copy().bytes(range), Double::sum));
+                            bytesToSendBySource.merge(source, keyspace.keyspaceToRebuild().estimateRangeBytes(range), Double::sum));
                 }
             }
         }
     }
 
     /** Collects the sources and ranges of one call. */
-    private final class Draft {
+    private final class CallBuilder {
 
-        private final KeyspaceCopy copy;
-        private final double part;
-        private final Map<String, List<Integer>> chosen = new TreeMap<>();
-        private final Set<String> holders = new HashSet<>();
+        private final KeyspaceToRebuild keyspace;
+        private final double fraction;
+        private final Map<String, List<Integer>> rangesBySource = new TreeMap<>();
+        private final Set<String> replicasOfChosenRanges = new HashSet<>();
         private double bytes;
-        private int ranges;
+        private int rangeCount;
 
         /**
          * Creates an empty builder.
@@ -145,57 +145,57 @@ public final class CallSchedule {
          * @param fraction the fraction of each source's remaining data that goes into this call, so that every source
          *     sends in every call
          */
-        Draft(KeyspaceCopy copy, double part) {
-            this.copy = copy;
-            this.part = part;
+        CallBuilder(KeyspaceToRebuild keyspace, double fraction) {
+            this.keyspace = keyspace;
+            this.fraction = fraction;
         }
 
-        void add(String source, List<Integer> candidates) {
-            if (holders.contains(source)) {
+        void addSource(String source, List<Integer> candidates) {
+            if (replicasOfChosenRanges.contains(source)) {
                 return;
             }
-            List<Integer> added = new ArrayList<>();
-            double room = ALMOST
-                    * part
+            List<Integer> addedRanges = new ArrayList<>();
+            double remainingBytes = ROUNDING_MARGIN
+                    * fraction
                     * candidates.stream()
-                            .mapToDouble(range -> copy.bytes(range))
+                            .mapToDouble(range -> keyspace.estimateRangeBytes(range))
                             .sum();
             for (int range : candidates) {
-                boolean fits = copy.bytes(range) <= room || added.isEmpty();
-                if (isFree(range)
-                        && ((fits && hasRoom(range)) || (added.isEmpty() && chosen.size() < FEWEST_SOURCES))) {
-                    added.add(range);
-                    room -= copy.bytes(range);
-                    bytes += copy.bytes(range);
-                    ranges++;
+                boolean fits = keyspace.estimateRangeBytes(range) <= remainingBytes || addedRanges.isEmpty();
+                if (isHeldByNoChosenSource(range)
+                        && ((fits && hasCapacityFor(range)) || (addedRanges.isEmpty() && rangesBySource.size() < MIN_SOURCES_PER_CALL))) {
+                    addedRanges.add(range);
+                    remainingBytes -= keyspace.estimateRangeBytes(range);
+                    bytes += keyspace.estimateRangeBytes(range);
+                    rangeCount++;
                 }
             }
-            if (!added.isEmpty()) {
-                added.forEach(range -> holders.addAll(copy.range(range).replicas()));
-                chosen.put(source, added);
+            if (!addedRanges.isEmpty()) {
+                addedRanges.forEach(range -> replicasOfChosenRanges.addAll(keyspace.rangeAt(range).replicas()));
+                rangesBySource.put(source, addedRanges);
             }
         }
 
-        private boolean hasRoom(int range) {
-            return bytes + copy.bytes(range) <= bytesPerCall && ranges < MOST_RANGES;
+        private boolean hasCapacityFor(int range) {
+            return bytes + keyspace.estimateRangeBytes(range) <= bytesPerCall && rangeCount < MAX_RANGES_PER_CALL;
         }
 
-        private boolean isFree(int range) {
-            return copy.range(range).replicas().stream().noneMatch(chosen::containsKey);
+        private boolean isHeldByNoChosenSource(int range) {
+            return keyspace.rangeAt(range).replicas().stream().noneMatch(rangesBySource::containsKey);
         }
 
-        SomeReads reads(String target) {
-            SomeReads reads = new SomeReads(copy.usual().of(target));
-            chosen.forEach((source, some) -> some.forEach(range -> reads.add(range, source)));
+        RangeReadSet toReadSet(String target) {
+            RangeReadSet reads = new RangeReadSet(keyspace.defaultAssignment().readsOf(target));
+            rangesBySource.forEach((source, rangeIndexes) -> rangeIndexes.forEach(range -> reads.addRead(range, source)));
             return reads;
         }
 
-        RebuildCall call(String target) {
+        RebuildCall toCall(String target) {
             Map<String, List<TokenRange>> bySource = new TreeMap<>();
-            chosen.forEach((source, some) -> bySource.put(
+            rangesBySource.forEach((source, rangeIndexes) -> bySource.put(
                     source,
-                    some.stream().map(range -> copy.range(range).range()).toList()));
-            return new RebuildCall(target, copy.keyspace(), bySource);
+                    rangeIndexes.stream().map(range -> keyspace.rangeAt(range).range()).toList()));
+            return new RebuildCall(target, keyspace.keyspace(), bySource);
         }
     }
 }

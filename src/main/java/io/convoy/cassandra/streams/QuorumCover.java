@@ -25,16 +25,16 @@ final class QuorumCover {
      * The largest number of sources whose quorums are enumerated. system_auth may have a replica on every node, which
      * gives too many sets.
      */
-    private static final int MOST_TO_GO_THROUGH = 9;
+    private static final int MAX_ENUMERATED_SOURCES = 9;
 
     /** Compensates for floating-point error in sums of fractions. */
-    private static final double INEXACT = 1e-6;
+    private static final double ROUNDING_MARGIN = 1e-6;
 
     private final List<String> sources;
     private final List<String> targets;
     private final int sourceFactor;
     private final int targetFactor;
-    private final int[] acknowledging;
+    private final int[] writeQuorums;
 
     /**
      * Creates the cover of one range.
@@ -49,7 +49,7 @@ final class QuorumCover {
         this.targets = List.copyOf(targets);
         this.sourceFactor = sourceFactor;
         this.targetFactor = targetFactor;
-        this.acknowledging = acknowledging();
+        this.writeQuorums = listWriteQuorums();
     }
 
     List<String> sources() {
@@ -71,47 +71,47 @@ final class QuorumCover {
     /**
      * Returns whether these reads, given as the sources of each target, preserve every write that a source quorum has.
      */
-    boolean holds(Map<String, ? extends Collection<String>> reads) {
-        return targets.stream().noneMatch(target -> of(reads, target).isEmpty()) && deficit(reads) == 0;
+    boolean isSatisfiedBy(Map<String, ? extends Collection<String>> reads) {
+        return targets.stream().noneMatch(target -> sourcesOf(reads, target).isEmpty()) && computeDeficit(reads) == 0;
     }
 
     /**
      * Returns the number of missing target replicas, summed over all source quorums that may have acknowledged a write.
      * It is 0 if the cover is satisfied.
      */
-    int deficit(Map<String, ? extends Collection<String>> reads) {
+    int computeDeficit(Map<String, ? extends Collection<String>> reads) {
         if (isEstimated()) {
-            return mostDeficit(reads);
+            return estimateMaxDeficit(reads);
         }
-        int[] byTarget =
-                targets.stream().mapToInt(target -> bits(of(reads, target))).toArray();
+        int[] sourceBitsByTarget =
+                targets.stream().mapToInt(target -> toSourceBits(sourcesOf(reads, target))).toArray();
         int deficit = 0;
-        for (int written : acknowledging) {
-            int missing = needed();
-            for (int read : byTarget) {
-                missing -= (read & written) == 0 ? 0 : 1;
+        for (int writeQuorum : writeQuorums) {
+            int missingTargets = requiredTargets();
+            for (int sourceBits : sourceBitsByTarget) {
+                missingTargets -= (sourceBits & writeQuorum) == 0 ? 0 : 1;
             }
-            deficit += Math.max(0, missing);
+            deficit += Math.max(0, missingTargets);
         }
         return deficit;
     }
 
-    private int bits(Collection<String> some) {
+    private int toSourceBits(Collection<String> readSources) {
         int bits = 0;
-        for (String source : some) {
-            int place = sources.indexOf(source);
-            bits |= place < 0 ? 0 : 1 << place;
+        for (String source : readSources) {
+            int index = sources.indexOf(source);
+            bits |= index < 0 ? 0 : 1 << index;
         }
         return bits;
     }
 
-    private int needed() {
-        return Math.max(1, targets.size() - quorum(targetFactor) + 1);
+    private int requiredTargets() {
+        return Math.max(1, targets.size() - quorumSize(targetFactor) + 1);
     }
 
     /** Returns whether there are too many source quorums to enumerate. The deficit is then estimated conservatively. */
     boolean isEstimated() {
-        return sources.size() > MOST_TO_GO_THROUGH;
+        return sources.size() > MAX_ENUMERATED_SOURCES;
     }
 
     /**
@@ -121,45 +121,45 @@ final class QuorumCover {
      * that has the write. For every other target, each of its sources is weighted with an equal fraction. The worst
      * case is that the write missed the sources with the highest total weight.
      */
-    int mostDeficit(Map<String, ? extends Collection<String>> reads) {
-        int passedBy = Math.max(0, sources.size() - quorum(sourceFactor));
-        Map<String, Double> parts = new HashMap<>();
-        int reading = 0;
+    int estimateMaxDeficit(Map<String, ? extends Collection<String>> reads) {
+        int maxSourcesWithoutWrite = Math.max(0, sources.size() - quorumSize(sourceFactor));
+        Map<String, Double> weightBySource = new HashMap<>();
+        int readingTargets = 0;
         for (String target : targets) {
-            Collection<String> some = of(reads, target);
-            reading += some.isEmpty() ? 0 : 1;
-            if (some.size() <= passedBy) {
-                some.forEach(source -> parts.merge(source, 1.0 / some.size(), Double::sum));
+            Collection<String> readSources = sourcesOf(reads, target);
+            readingTargets += readSources.isEmpty() ? 0 : 1;
+            if (readSources.size() <= maxSourcesWithoutWrite) {
+                readSources.forEach(source -> weightBySource.merge(source, 1.0 / readSources.size(), Double::sum));
             }
         }
-        double missing = parts.values().stream()
+        double missingTargets = weightBySource.values().stream()
                 .sorted(Comparator.reverseOrder())
-                .limit(passedBy)
+                .limit(maxSourcesWithoutWrite)
                 .mapToDouble(Double::doubleValue)
                 .sum();
-        return Math.max(0, needed() - (reading - (int) (missing + INEXACT)));
+        return Math.max(0, requiredTargets() - (readingTargets - (int) (missingTargets + ROUNDING_MARGIN)));
     }
 
     /** Lists, as bit masks, every set of source replicas that has exactly the size of a quorum. */
-    private int[] acknowledging() {
+    private int[] listWriteQuorums() {
         return isEstimated()
                 ? new int[0]
                 : IntStream.range(0, 1 << sources.size())
-                        .filter(set -> Integer.bitCount(set) == quorum(sourceFactor))
+                        .filter(sourceSet -> Integer.bitCount(sourceSet) == quorumSize(sourceFactor))
                         .toArray();
     }
 
-    static int quorum(int replicationFactor) {
+    static int quorumSize(int replicationFactor) {
         return replicationFactor / 2 + 1;
     }
 
-    private static Collection<String> of(Map<String, ? extends Collection<String>> reads, String target) {
+    private static Collection<String> sourcesOf(Map<String, ? extends Collection<String>> reads, String target) {
         Collection<String> sources = reads.get(target);
         return sources == null ? List.of() : sources;
     }
 
     /** Returns a mutable map with an empty set of sources for each target. */
-    Map<String, Set<String>> noReads() {
+    Map<String, Set<String>> emptyReads() {
         Map<String, Set<String>> reads = new LinkedHashMap<>();
         targets.forEach(target -> reads.put(target, new LinkedHashSet<>()));
         return reads;

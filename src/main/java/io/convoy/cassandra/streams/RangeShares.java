@@ -14,20 +14,20 @@ final class RangeShares {
     private RangeShares() {}
 
     /** Returns the fraction for each range, in the given order. The fractions add up to 1. */
-    static double[] of(List<OwnedRange> ranges) {
+    static double[] computeShares(List<OwnedRange> ranges) {
         double[] widths =
-                ranges.stream().mapToDouble(owned -> width(owned.range())).toArray();
-        double known = Arrays.stream(widths).filter(width -> width > 0).sum();
-        long count = Arrays.stream(widths).filter(width -> width > 0).count();
+                ranges.stream().mapToDouble(ownedRange -> measureWidth(ownedRange.range())).toArray();
+        double measuredWidth = Arrays.stream(widths).filter(width -> width > 0).sum();
+        long measuredRanges = Arrays.stream(widths).filter(width -> width > 0).count();
         // The range that wraps around the ring is assumed to have the average width.
-        double usual = count == 0 ? 1 : known / count;
-        double all = known + usual * (widths.length - count);
+        double averageWidth = measuredRanges == 0 ? 1 : measuredWidth / measuredRanges;
+        double totalWidth = measuredWidth + averageWidth * (widths.length - measuredRanges);
         return Arrays.stream(widths)
-                .map(width -> (width > 0 ? width : usual) / all)
+                .map(width -> (width > 0 ? width : averageWidth) / totalWidth)
                 .toArray();
     }
 
-    private static double width(TokenRange range) {
+    private static double measureWidth(TokenRange range) {
         try {
             return Double.parseDouble(range.right()) - Double.parseDouble(range.left());
         } catch (NumberFormatException e) {

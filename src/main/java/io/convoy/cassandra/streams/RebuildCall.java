@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 public record RebuildCall(String target, String keyspace, Map<String, List<TokenRange>> bySource) {
 
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_SOURCES_LISTED = 3;
 
     public RebuildCall {
         bySource = java.util.Collections.unmodifiableMap(new TreeMap<>(bySource));
@@ -35,22 +35,22 @@ public record RebuildCall(String target, String keyspace, Map<String, List<Token
     }
 
     /** Returns this call reduced to the given ranges. */
-    public RebuildCall only(Collection<TokenRange> some) {
-        Map<String, List<TokenRange>> kept = new TreeMap<>();
+    public RebuildCall restrictTo(Collection<TokenRange> retainedRanges) {
+        Map<String, List<TokenRange>> retainedBySource = new TreeMap<>();
         bySource.forEach((source, ranges) -> {
-            List<TokenRange> left = new ArrayList<>(ranges);
-            left.retainAll(some);
-            if (!left.isEmpty()) {
-                kept.put(source, left);
+            List<TokenRange> sourceRanges = new ArrayList<>(ranges);
+            sourceRanges.retainAll(retainedRanges);
+            if (!sourceRanges.isEmpty()) {
+                retainedBySource.put(source, sourceRanges);
             }
         });
-        return new RebuildCall(target, keyspace, kept);
+        return new RebuildCall(target, keyspace, retainedBySource);
     }
 
     @Override
     public String toString() {
-        String from = sources().size() > MOST_NAMES ? sources().size() + " nodes" : String.join(", ", sources());
-        int ranges = bySource.values().stream().mapToInt(List::size).sum();
-        return Plurals.format(ranges, "range") + " of " + keyspace + " from " + from;
+        String sourceText = sources().size() > MAX_SOURCES_LISTED ? sources().size() + " nodes" : String.join(", ", sources());
+        int rangeCount = bySource.values().stream().mapToInt(List::size).sum();
+        return Plurals.format(rangeCount, "range") + " of " + keyspace + " from " + sourceText;
     }
 }

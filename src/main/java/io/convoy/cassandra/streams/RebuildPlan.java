@@ -13,13 +13,13 @@ import java.util.TreeSet;
 public final class RebuildPlan {
 
     // Even an empty keyspace takes time to stream.
-    private static final double PER_RANGE = 64.0 * 1024;
+    private static final double OVERHEAD_BYTES_PER_READ = 64.0 * 1024;
 
-    private final List<KeyspaceWork> keyspaces;
-    private final Set<String> incomplete = new TreeSet<>();
+    private final List<KeyspaceRebuildWork> keyspaces;
+    private final Set<String> incompleteTargets = new TreeSet<>();
 
     /** A range of a keyspace that cannot be read safely from the sources that are up. */
-    public record Uncovered(String keyspace, TokenRange range, List<String> down) {}
+    public record UncoveredRange(String keyspace, TokenRange range, List<String> downSources) {}
 
     /**
      * An amount of streaming work for one node, summed over all keyspaces.
@@ -27,11 +27,11 @@ public final class RebuildPlan {
      * @param reads the number of reads, each of one range from one source
      * @param bytes the size as estimated from the keyspace sizes
      */
-    public record Amount(long reads, double bytes) {}
+    public record ReadVolume(long reads, double bytes) {}
 
-    private RebuildPlan(List<KeyspaceWork> keyspaces) {
+    private RebuildPlan(List<KeyspaceRebuildWork> keyspaces) {
         this.keyspaces = keyspaces;
-        keyspaces.forEach(keyspace -> incomplete.addAll(keyspace.incomplete()));
+        keyspaces.forEach(keyspace -> incompleteTargets.addAll(keyspace.incompleteTargets()));
     }
 
     /**
@@ -39,62 +39,62 @@ public final class RebuildPlan {
      *
      * @param liveSources the source nodes that are up
      */
-    public static RebuildPlan of(List<KeyspaceCopy> copies, StreamedRanges ledger, Set<String> available) {
-        return new RebuildPlan(copies.stream()
-                .map(copy -> new KeyspaceWork(copy, ledger, available))
+    public static RebuildPlan of(List<KeyspaceToRebuild> keyspacesToRebuild, StreamedRanges ledger, Set<String> liveSources) {
+        return new RebuildPlan(keyspacesToRebuild.stream()
+                .map(keyspaceToRebuild -> new KeyspaceRebuildWork(keyspaceToRebuild, ledger, liveSources))
                 .toList());
     }
 
-    List<KeyspaceWork> keyspaces() {
+    List<KeyspaceRebuildWork> keyspaces() {
         return keyspaces;
     }
 
     /** Returns whether every new node has streamed all of its ranges. */
     public boolean isComplete() {
-        return incomplete.isEmpty() && uncovered().isEmpty();
+        return incompleteTargets.isEmpty() && uncoveredRanges().isEmpty();
     }
 
     /** Returns the new nodes that have remaining reads from live sources. */
-    public Set<String> incomplete() {
-        return Collections.unmodifiableSet(incomplete);
+    public Set<String> incompleteTargets() {
+        return Collections.unmodifiableSet(incompleteTargets);
     }
 
-    public List<Uncovered> uncovered() {
+    public List<UncoveredRange> uncoveredRanges() {
         return keyspaces.stream()
-                .flatMap(keyspace -> keyspace.uncovered().stream())
+                .flatMap(keyspace -> keyspace.uncoveredRanges().stream())
                 .toList();
     }
 
     /** Returns the work that a new node still has to do. */
-    public Amount left(String target) {
-        return amount(target, true);
+    public ReadVolume remainingVolume(String target) {
+        return sumVolume(target, true);
     }
 
     /** Returns a new node's completed and remaining work together. */
-    public Amount all(String target) {
-        return amount(target, false);
+    public ReadVolume totalVolume(String target) {
+        return sumVolume(target, false);
     }
 
     /** Returns the number of keyspaces for which a new node has any completed or remaining reads. */
-    public long keyspacesOf(String target) {
+    public long countKeyspaces(String target) {
         return keyspaces.stream()
-                .filter(keyspace -> keyspace.left(target).count() + keyspace.made(target) > 0)
+                .filter(keyspace -> keyspace.remainingReads(target).count() + keyspace.countCompletedReads(target) > 0)
                 .count();
     }
 
-    private Amount amount(String target, boolean left) {
+    private ReadVolume sumVolume(String target, boolean remainingOnly) {
         long reads = 0;
         double bytes = 0;
-        for (KeyspaceWork keyspace : keyspaces) {
-            int count = keyspace.left(target).count() + (left ? 0 : keyspace.made(target));
+        for (KeyspaceRebuildWork keyspace : keyspaces) {
+            int count = keyspace.remainingReads(target).count() + (remainingOnly ? 0 : keyspace.countCompletedReads(target));
             reads += count;
-            bytes += count * perRead(keyspace.copy(), target);
+            bytes += count * estimateBytesPerRead(keyspace.keyspaceToRebuild(), target);
         }
-        return new Amount(reads, bytes);
+        return new ReadVolume(reads, bytes);
     }
 
-    private static double perRead(KeyspaceCopy copy, String target) {
-        return PER_RANGE
-                + (double) copy.bytes() / Math.max(1, copy.usual().of(target).count());
+    private static double estimateBytesPerRead(KeyspaceToRebuild keyspaceToRebuild, String target) {
+        return OVERHEAD_BYTES_PER_READ
+                + (double) keyspaceToRebuild.bytesPerNode() / Math.max(1, keyspaceToRebuild.defaultAssignment().readsOf(target).count());
     }
 }

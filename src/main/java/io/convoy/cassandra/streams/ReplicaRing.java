@@ -16,14 +16,14 @@ public record ReplicaRing(int sourceFactor, int targetFactor, List<OwnedRange> r
 
     public ReplicaRing {
         ranges = ranges.stream()
-                .sorted(Comparator.comparing(owned -> owned.range().toString()))
+                .sorted(Comparator.comparing(ownedRange -> ownedRange.range().toString()))
                 .toList();
     }
 
-    QuorumCover cover(OwnedRange owned, Sides sides) {
+    QuorumCover createQuorumCover(OwnedRange ownedRange, RebuildNodes nodes) {
         return new QuorumCover(
-                owned.replicas().stream().filter(sides.sources()::contains).toList(),
-                owned.replicas().stream().filter(sides.targets()::contains).toList(),
+                ownedRange.replicas().stream().filter(nodes.sources()::contains).toList(),
+                ownedRange.replicas().stream().filter(nodes.targets()::contains).toList(),
                 sourceFactor,
                 targetFactor);
     }

@@ -16,15 +16,15 @@ import java.util.TreeMap;
  */
 public final class StreamedRanges {
 
-    private final Map<String, UsualReads> keyspaces = new TreeMap<>();
+    private final Map<String, DefaultSourceAssignment> assignmentByKeyspace = new TreeMap<>();
     /** The completed reads, by keyspace and then by new node. */
-    private final Map<String, Map<String, SomeReads>> streamed = new HashMap<>();
+    private final Map<String, Map<String, RangeReadSet>> streamedReads = new HashMap<>();
 
     /** Caches each call's reads, because looking up the indexes of thousands of ranges is slow. */
-    private final IdentityHashMap<RebuildCall, SomeReads> calls = new IdentityHashMap<>();
+    private final IdentityHashMap<RebuildCall, RangeReadSet> readsByCall = new IdentityHashMap<>();
 
-    public StreamedRanges(List<KeyspaceCopy> copies) {
-        copies.forEach(copy -> keyspaces.put(copy.keyspace(), copy.usual()));
+    public StreamedRanges(List<KeyspaceToRebuild> keyspacesToRebuild) {
+        keyspacesToRebuild.forEach(keyspaceToRebuild -> assignmentByKeyspace.put(keyspaceToRebuild.keyspace(), keyspaceToRebuild.defaultAssignment()));
     }
 
     /**
@@ -32,60 +32,60 @@ public final class StreamedRanges {
      *
      * @param hostIds the host ids of the current new nodes, by address
      */
-    public static StreamedRanges read(List<KeyspaceCopy> copies, WrittenRanges written, Map<String, String> hostIds) {
-        StreamedRanges ledger = new StreamedRanges(copies);
-        written.nodes().forEach((target, node) -> {
+    public static StreamedRanges restore(List<KeyspaceToRebuild> keyspacesToRebuild, StoredStreamedRanges stored, Map<String, String> hostIds) {
+        StreamedRanges ledger = new StreamedRanges(keyspacesToRebuild);
+        stored.nodes().forEach((target, node) -> {
             if (node.hostId().equals(hostIds.get(target))) {
-                ledger.read(target, node, written);
+                ledger.restoreNode(target, node, stored);
             }
         });
         return ledger;
     }
 
-    private void read(String target, WrittenRanges.Node node, WrittenRanges written) {
-        List<String> names = List.copyOf(new TreeMap<>(written.keyspaces()).keySet());
-        RangeBits.read(node.complete()).stream().mapToObj(names::get).forEach(keyspace -> known(keyspace, written)
-                .ifPresent(usual -> of(keyspace).put(target, SomeReads.all(usual.of(target)))));
-        node.reads().forEach((keyspace, reads) -> known(keyspace, written)
-                .ifPresent(usual -> of(keyspace).put(target, SomeReads.read(usual.of(target), reads))));
+    private void restoreNode(String target, StoredStreamedRanges.StoredNodeRanges node, StoredStreamedRanges stored) {
+        List<String> keyspaceNames = List.copyOf(new TreeMap<>(stored.keyspaces()).keySet());
+        RangeSetCodec.decode(node.complete()).stream().mapToObj(keyspaceNames::get).forEach(keyspace -> findMatchingAssignment(keyspace, stored)
+                .ifPresent(assignment -> readsByTarget(keyspace).put(target, RangeReadSet.ofAllDefaults(assignment.readsOf(target)))));
+        node.reads().forEach((keyspace, reads) -> findMatchingAssignment(keyspace, stored)
+                .ifPresent(assignment -> readsByTarget(keyspace).put(target, RangeReadSet.decode(assignment.readsOf(target), reads))));
     }
 
     /**
      * Returns the keyspace's default assignment if it still matches the stored fingerprint, so that the stored indexes
      * are valid.
      */
-    private Optional<UsualReads> known(String keyspace, WrittenRanges written) {
-        return Optional.ofNullable(keyspaces.get(keyspace))
-                .filter(usual -> usual.fingerprint().equals(written.keyspaces().get(keyspace)));
+    private Optional<DefaultSourceAssignment> findMatchingAssignment(String keyspace, StoredStreamedRanges stored) {
+        return Optional.ofNullable(assignmentByKeyspace.get(keyspace))
+                .filter(assignment -> assignment.fingerprint().equals(stored.keyspaces().get(keyspace)));
     }
 
-    public WrittenRanges written(Map<String, String> hostIds) {
+    public StoredStreamedRanges toStored(Map<String, String> hostIds) {
         Map<String, String> fingerprints = new TreeMap<>();
-        keyspaces.forEach((keyspace, usual) -> fingerprints.put(keyspace, usual.fingerprint()));
-        Map<String, WrittenRanges.Node> nodes = new TreeMap<>();
-        hostIds.forEach((target, hostId) -> nodes.put(target, written(target, hostId)));
-        return new WrittenRanges(fingerprints, nodes);
+        assignmentByKeyspace.forEach((keyspace, assignment) -> fingerprints.put(keyspace, assignment.fingerprint()));
+        Map<String, StoredStreamedRanges.StoredNodeRanges> nodes = new TreeMap<>();
+        hostIds.forEach((target, hostId) -> nodes.put(target, toStoredNode(target, hostId)));
+        return new StoredStreamedRanges(fingerprints, nodes);
     }
 
-    private WrittenRanges.Node written(String target, String hostId) {
-        BitSet complete = new BitSet();
+    private StoredStreamedRanges.StoredNodeRanges toStoredNode(String target, String hostId) {
+        BitSet completeKeyspaces = new BitSet();
         Map<String, Map<String, String>> reads = new TreeMap<>();
-        int place = 0;
-        for (String keyspace : keyspaces.keySet()) {
-            SomeReads done = of(keyspace).get(target);
-            if (done != null && done.isAllThatIsUsual()) {
-                complete.set(place);
-            } else if (done != null && !done.isEmpty()) {
-                reads.put(keyspace, done.written());
+        int keyspaceIndex = 0;
+        for (String keyspace : assignmentByKeyspace.keySet()) {
+            RangeReadSet completedReads = readsByTarget(keyspace).get(target);
+            if (completedReads != null && completedReads.isExactlyDefault()) {
+                completeKeyspaces.set(keyspaceIndex);
+            } else if (completedReads != null && !completedReads.isEmpty()) {
+                reads.put(keyspace, completedReads.encode());
             }
-            place++;
+            keyspaceIndex++;
         }
-        return new WrittenRanges.Node(hostId, RangeBits.write(complete), reads);
+        return new StoredStreamedRanges.StoredNodeRanges(hostId, RangeSetCodec.encode(completeKeyspaces), reads);
     }
 
     /** Records a call that has succeeded. */
-    public void done(RebuildCall call) {
-        note(call, of(call.target(), call.keyspace()));
+    public void recordCompleted(RebuildCall call) {
+        addCallReads(call, readsOfTarget(call.target(), call.keyspace()));
     }
 
     /**
@@ -94,60 +94,60 @@ public final class StreamedRanges {
      * @param ringFingerprint the fingerprint of the keyspace's ranges at that time
      * @param ranges the streamed ranges, encoded by {@link RangeSetCodec}
      */
-    public void done(String target, String keyspace, String source, String ring, String ranges) {
-        Optional.ofNullable(keyspaces.get(keyspace))
-                .filter(usual -> usual.ring().fingerprint().equals(ring))
-                .ifPresent(ignored -> RangeBits.read(ranges).stream()
-                        .forEach(place -> of(target, keyspace).add(place, source)));
+    public void recordLegacyRanges(String target, String keyspace, String source, String ringFingerprint, String ranges) {
+        Optional.ofNullable(assignmentByKeyspace.get(keyspace))
+                .filter(assignment -> assignment.ring().fingerprint().equals(ringFingerprint))
+                .ifPresent(ignored -> RangeSetCodec.decode(ranges).stream()
+                        .forEach(rangeIndex -> readsOfTarget(target, keyspace).addRead(rangeIndex, source)));
     }
 
-    private void note(RebuildCall call, SomeReads reads) {
-        UsualReads usual = keyspaces.get(call.keyspace());
-        if (usual != null) {
+    private void addCallReads(RebuildCall call, RangeReadSet reads) {
+        DefaultSourceAssignment assignment = assignmentByKeyspace.get(call.keyspace());
+        if (assignment != null) {
             call.bySource().forEach((source, ranges) -> ranges.stream()
-                    .map(usual::place)
-                    .filter(place -> place >= 0)
-                    .forEach(place -> reads.add(place, source)));
+                    .map(assignment::indexOf)
+                    .filter(rangeIndex -> rangeIndex >= 0)
+                    .forEach(rangeIndex -> reads.addRead(rangeIndex, source)));
         }
     }
 
     /** Returns the completed reads of a keyspace by new node. A node without any may be absent. */
-    Map<String, SomeReads> of(String keyspace) {
-        return streamed.computeIfAbsent(keyspace, ignored -> new HashMap<>());
+    Map<String, RangeReadSet> readsByTarget(String keyspace) {
+        return streamedReads.computeIfAbsent(keyspace, ignored -> new HashMap<>());
     }
 
-    private SomeReads of(String target, String keyspace) {
-        return of(keyspace).computeIfAbsent(target, ignored -> none(target, keyspace));
+    private RangeReadSet readsOfTarget(String target, String keyspace) {
+        return readsByTarget(keyspace).computeIfAbsent(target, ignored -> emptyReadSet(target, keyspace));
     }
 
-    private SomeReads none(String target, String keyspace) {
-        UsualReads usual = keyspaces.get(keyspace);
-        return new SomeReads(usual == null ? NodeReads.NONE : usual.of(target));
+    private RangeReadSet emptyReadSet(String target, String keyspace) {
+        DefaultSourceAssignment assignment = assignmentByKeyspace.get(keyspace);
+        return new RangeReadSet(assignment == null ? DefaultNodeReads.NONE : assignment.readsOf(target));
     }
 
-    SomeReads of(RebuildCall call) {
-        return calls.computeIfAbsent(call, ignored -> {
-            SomeReads reads = none(call.target(), call.keyspace());
-            note(call, reads);
+    RangeReadSet readsOfCall(RebuildCall call) {
+        return readsByCall.computeIfAbsent(call, ignored -> {
+            RangeReadSet reads = emptyReadSet(call.target(), call.keyspace());
+            addCallReads(call, reads);
             return reads;
         });
     }
 
     /** Encodes a call as text that {@link #decodeCall} can read for as long as the ring is unchanged. */
-    public Map<String, String> written(RebuildCall call) {
-        return of(call).written();
+    public Map<String, String> encodeCall(RebuildCall call) {
+        return readsOfCall(call).encode();
     }
 
     /** Decodes a stored call, or returns empty if the ring has changed since it was stored. */
-    public Optional<RebuildCall> call(
-            String target, String keyspace, Map<String, String> reads, WrittenRanges written) {
-        return known(keyspace, written).map(usual -> {
+    public Optional<RebuildCall> decodeCall(
+            String target, String keyspace, Map<String, String> reads, StoredStreamedRanges stored) {
+        return findMatchingAssignment(keyspace, stored).map(assignment -> {
             Map<String, List<TokenRange>> bySource = new TreeMap<>();
-            SomeReads some = SomeReads.read(usual.of(target), reads);
-            some.forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
-                    .add(usual.ranges().get(range).range()));
+            RangeReadSet readSet = RangeReadSet.decode(assignment.readsOf(target), reads);
+            readSet.forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
+                    .add(assignment.ranges().get(range).range()));
             RebuildCall call = new RebuildCall(target, keyspace, bySource);
-            calls.put(call, some);
+            readsByCall.put(call, readSet);
             return call;
         });
     }

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.verify;
 
-import io.convoy.cassandra.rows.StretchProgress;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.execution.run.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,45 +24,45 @@ import java.util.stream.Collectors;
  * @param scope the scope of the comparison; empty before the first poll
  */
 record ComparisonMemory(
-        Map<String, KeyspaceRepair> trees,
-        Map<TablePart, StretchProgress> open,
-        Map<String, ComparedRows> equal,
-        Map<String, Instant> absent,
-        Instant seen,
+        Map<String, KeyspaceRepairProgress> trees,@JsonProperty("open") 
+        Map<TablePart, SubrangeProgress> openParts,@JsonProperty("equal") 
+        Map<String, ComparedRows> equalRows,@JsonProperty("absent") 
+        Map<String, Instant> downSince,@JsonProperty("seen") 
+        Instant lastPolledAt,
         Optional<ComparisonScope> scope) {
 
     /** Cassandra's default hint window. Writes that a node misses during a longer outage are never delivered to it. */
-    private static final Duration HINTS_KEPT = Duration.ofHours(3);
+    private static final Duration HINT_WINDOW = Duration.ofHours(3);
 
-    private static final int MOST_DIFFERENT = 200;
+    private static final int MAX_DIFFERING_ROWS = 200;
 
     ComparisonMemory {
         trees = Map.copyOf(trees);
-        open = Collections.unmodifiableMap(new TreeMap<>(open));
-        equal = Map.copyOf(equal);
-        absent = Map.copyOf(absent);
+        openParts = Collections.unmodifiableMap(new TreeMap<>(openParts));
+        equalRows = Map.copyOf(equalRows);
+        downSince = Map.copyOf(downSince);
     }
 
     ComparisonMemory(
-            Map<String, KeyspaceRepair> trees,
-            Map<TablePart, StretchProgress> open,
-            Map<String, ComparedRows> equal,
-            Map<String, Instant> absent,
-            Instant seen) {
-        this(trees, open, equal, absent, seen, Optional.empty());
+            Map<String, KeyspaceRepairProgress> trees,
+            Map<TablePart, SubrangeProgress> openParts,
+            Map<String, ComparedRows> equalRows,
+            Map<String, Instant> downSince,
+            Instant lastPolledAt) {
+        this(trees, openParts, equalRows, downSince, lastPolledAt, Optional.empty());
     }
 
-    ComparisonMemory within(ComparisonScope known) {
-        return new ComparisonMemory(trees, open, equal, absent, seen, Optional.of(known));
+    ComparisonMemory withScope(ComparisonScope newScope) {
+        return new ComparisonMemory(trees, openParts, equalRows, downSince, lastPolledAt, Optional.of(newScope));
     }
 
     /**
      * Loads the stored memory. It starts afresh if the last poll is older than the hint window, because nodes may have
      * missed writes unobserved.
      */
-    static ComparisonMemory of(StepMemory<ComparisonMemory> memory, Instant now) {
+    static ComparisonMemory loadUnlessStale(StepMemory<ComparisonMemory> memory, Instant now) {
         return memory.get()
-                .filter(known -> Duration.between(known.seen(), now).compareTo(HINTS_KEPT) < 0)
+                .filter(stored -> Duration.between(stored.lastPolledAt(), now).compareTo(HINT_WINDOW) < 0)
                 .orElseGet(() -> new ComparisonMemory(Map.of(), Map.of(), Map.of(), Map.of(), now));
     }
 
@@ -69,10 +70,10 @@ record ComparisonMemory(
      * Returns the nodes whose outage has exceeded the hint window since the last poll. They have missed writes for
      * which no hints are kept.
      */
-    Set<String> absentForLong(Instant now) {
-        return absent.entrySet().stream()
-                .filter(node -> Duration.between(node.getValue(), now).compareTo(HINTS_KEPT) >= 0)
-                .filter(node -> Duration.between(node.getValue(), seen).compareTo(HINTS_KEPT) < 0)
+    Set<String> findNodesPastHintWindow(Instant now) {
+        return downSince.entrySet().stream()
+                .filter(node -> Duration.between(node.getValue(), now).compareTo(HINT_WINDOW) >= 0)
+                .filter(node -> Duration.between(node.getValue(), lastPolledAt).compareTo(HINT_WINDOW) < 0)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -81,27 +82,27 @@ record ComparisonMemory(
      * Returns the outage start of each node that is down now. A newly down node is assumed to have been down since the
      * last poll.
      */
-    Map<String, Instant> absentAt(Set<String> down) {
-        return down.stream().collect(Collectors.toMap(node -> node, node -> absent.getOrDefault(node, seen)));
+    Map<String, Instant> updateDownSince(Set<String> downNodes) {
+        return downNodes.stream().collect(Collectors.toMap(node -> node, node -> downSince.getOrDefault(node, lastPolledAt)));
     }
 
     /** Returns whether so many rows differ that the comparison should stop searching and report them. */
-    boolean isEnough() {
-        return open.values().stream()
-                        .mapToLong(progress -> progress.different().size())
+    boolean hasReachedDifferenceLimit() {
+        return openParts.values().stream()
+                        .mapToLong(progress -> progress.differingKeys().size())
                         .sum()
-                >= MOST_DIFFERENT;
+                >= MAX_DIFFERING_ROWS;
     }
 
     /** Returns how many parts still have rows to read or to recheck. */
-    long unread() {
-        return open.values().stream().filter(progress -> !progress.isAtRest()).count();
+    long countUnfinishedParts() {
+        return openParts.values().stream().filter(progress -> !progress.isAtRest()).count();
     }
 
     /** Resets the read failures, so that a retry of the step reads the unreadable parts again. */
-    ComparisonMemory triedAnew() {
-        Map<TablePart, StretchProgress> again = new TreeMap<>(open);
-        again.replaceAll((part, progress) -> progress.triedAnew());
-        return new ComparisonMemory(trees, again, equal, absent, seen, scope);
+    ComparisonMemory withoutReadFailures() {
+        Map<TablePart, SubrangeProgress> resetParts = new TreeMap<>(openParts);
+        resetParts.replaceAll((part, progress) -> progress.withoutFailures());
+        return new ComparisonMemory(trees, resetParts, equalRows, downSince, lastPolledAt, scope);
     }
 }

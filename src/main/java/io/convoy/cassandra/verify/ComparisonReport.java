@@ -1,6 +1,6 @@
 package io.convoy.cassandra.verify;
 
-import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
@@ -25,11 +25,11 @@ import java.util.stream.Collectors;
 record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, ComparisonMemory memory, List<String> failures) {
 
     /** The maximum number of rows, or of repair commands, that a message lists. */
-    private static final int TOLD = 5;
+    private static final int MAX_LISTED_ROWS = 5;
 
-    private static final Duration SOON = Duration.ofMillis(300);
-    private static final Duration LATER = Duration.ofSeconds(1);
-    private static final Duration WHEN_NODES_ARE_DOWN = Duration.ofSeconds(5);
+    private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(5);
 
     /**
      * Decides the outcome of the poll.
@@ -39,34 +39,34 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
      * @param acceptanceReason the operator's reason for accepting that constantly changing rows are not compared
      * @param answerCommand the command with which an operator gives that acceptance
      */
-    Outcome outcome(boolean complete, boolean busy, Optional<String> waived, String ask) {
-        boolean enough = memory.isEnough();
-        boolean atRest = memory.open().values().stream()
-                .allMatch(progress -> progress.isAtRest() || (enough && progress.isUntouched()));
-        if (!atRest || missesNodes() || (!complete && !enough && failures.isEmpty())) {
-            return waiting(busy ? SOON : LATER);
+    Outcome decideOutcome(boolean treesComplete, boolean busy, Optional<String> acceptanceReason, String answerCommand) {
+        boolean differenceLimitReached = memory.hasReachedDifferenceLimit();
+        boolean allPartsSettled = memory.openParts().values().stream()
+                .allMatch(progress -> progress.isAtRest() || (differenceLimitReached && progress.isUntouched()));
+        if (!allPartsSettled || isWaitingForDownNodes() || (!treesComplete && !differenceLimitReached && failures.isEmpty())) {
+            return createWaitingOutcome(busy ? BUSY_POLL_INTERVAL : POLL_INTERVAL);
         }
-        List<String> wrong = wrong();
-        if (!wrong.isEmpty()) {
-            return Outcome.retry(String.join(". ", wrong) + ". Everything that was equal stays compared");
+        List<String> problems = describeProblems();
+        if (!problems.isEmpty()) {
+            return Outcome.retry(String.join(". ", problems) + ". Everything that was equal stays compared");
         }
-        List<String> restless = told(StretchProgress::restless);
-        if (!restless.isEmpty() && waived.isEmpty()) {
+        List<String> changingRows = describeRowsByTable(SubrangeProgress::constantlyChangingKeys);
+        if (!changingRows.isEmpty() && acceptanceReason.isEmpty()) {
             return new Outcome.Blocked(
                     "These rows change too often to tell whether they are equal: "
-                            + String.join("; ", restless) + ". Convoy keeps comparing them. Pause their writers for a"
-                            + " moment, or accept that they are not compared: " + ask,
-                    WHEN_NODES_ARE_DOWN);
+                            + String.join("; ", changingRows) + ". Convoy keeps comparing them. Pause their writers for a"
+                            + " moment, or accept that they are not compared: " + answerCommand,
+                    SLOW_POLL_INTERVAL);
         }
-        if (!memory.open().values().stream().allMatch(StretchProgress::ended)) {
+        if (!memory.openParts().values().stream().allMatch(SubrangeProgress::ended)) {
             return new Outcome.Blocked(
                     "So many rows change all the time that what comes behind them is not compared yet: "
-                            + String.join("; ", restless) + ". Pause their writers for a moment",
-                    WHEN_NODES_ARE_DOWN);
+                            + String.join("; ", changingRows) + ". Pause their writers for a moment",
+                    SLOW_POLL_INTERVAL);
         }
-        List<String> evidence = evidence();
-        restless.forEach(rows -> evidence.add(
-                "Not compared, because they change all the time: " + rows + ". Accepted: " + waived.orElse("")));
+        List<String> evidence = collectEvidence();
+        changingRows.forEach(rows -> evidence.add(
+                "Not compared, because they change all the time: " + rows + ". Accepted: " + acceptanceReason.orElse("")));
         return new Outcome.Done(evidence);
     }
 
@@ -75,14 +75,14 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
      * have failed.
      */
     List<StepObjection> listUncomparableTables() {
-        if (!failures.isEmpty() || !told(StretchProgress::different).isEmpty()) {
+        if (!failures.isEmpty() || !describeRowsByTable(SubrangeProgress::differingKeys).isEmpty()) {
             return List.of();
         }
         Map<String, String> reasons = new TreeMap<>();
-        memory.open().forEach((part, progress) -> {
+        memory.openParts().forEach((part, progress) -> {
             if (progress.isUnreadable()) {
-                reasons.put(part.qualifiedTable(), "It cannot be read: " + progress.trouble());
-            } else if (!progress.restless().isEmpty()) {
+                reasons.put(part.qualifiedTable(), "It cannot be read: " + progress.lastFailure());
+            } else if (!progress.constantlyChangingKeys().isEmpty()) {
                 reasons.putIfAbsent(part.qualifiedTable(), "Some of its rows change too often to be compared");
             }
         });
@@ -92,148 +92,148 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
     }
 
     /** Returns whether parts are unreadable while nodes are down. Such parts are read again when the nodes are back. */
-    private boolean missesNodes() {
-        return !memory.absent().isEmpty() && memory.open().values().stream().anyMatch(StretchProgress::isUnreadable);
+    private boolean isWaitingForDownNodes() {
+        return !memory.downSince().isEmpty() && memory.openParts().values().stream().anyMatch(SubrangeProgress::isUnreadable);
     }
 
-    private List<String> wrong() {
-        List<String> wrong = new ArrayList<>();
-        List<String> different = told(StretchProgress::different);
-        if (!different.isEmpty()) {
-            wrong.add("A quorum of " + step.datacenter() + " reads different data than a quorum of " + step.source()
-                    + ", and has for 20 s or longer: " + String.join("; ", different) + ". Repair them, " + repairs());
+    private List<String> describeProblems() {
+        List<String> problems = new ArrayList<>();
+        List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
+        if (!differingRows.isEmpty()) {
+            problems.add("A quorum of " + step.datacenter() + " reads different data than a quorum of " + step.source()
+                    + ", and has for 20 s or longer: " + String.join("; ", differingRows) + ". Repair them, " + suggestRepairs());
         }
-        memory.open().forEach((part, progress) -> {
+        memory.openParts().forEach((part, progress) -> {
             if (progress.isUnreadable()) {
-                wrong.add("Table " + part.keyspace() + "." + part.table() + " cannot be read behind token "
-                        + Math.max(progress.token(), part.stretch().after()) + ": " + progress.trouble());
+                problems.add("Table " + part.keyspace() + "." + part.table() + " cannot be read behind token "
+                        + Math.max(progress.token(), part.subrange().after()) + ": " + progress.lastFailure());
             }
         });
-        failures.forEach(failure -> wrong.add("Merkle trees could not be compared, keyspace " + failure));
-        return wrong;
+        failures.forEach(failure -> problems.add("Merkle trees could not be compared, keyspace " + failure));
+        return problems;
     }
 
     /** Suggests a repair command for each differing partition if there are few, and a full repair otherwise. */
-    private String repairs() {
-        List<String> repairs = memory.open().entrySet().stream()
-                .flatMap(part -> part.getValue().differentTokens().map(token -> repair(part.getKey(), token)))
+    private String suggestRepairs() {
+        List<String> repairCommands = memory.openParts().entrySet().stream()
+                .flatMap(part -> part.getValue().differentTokens().map(token -> formatRepairCommand(part.getKey(), token)))
                 .toList();
-        return repairs.size() > TOLD
+        return repairCommands.size() > MAX_LISTED_ROWS
                 ? "nodetool repair --full KEYSPACE TABLE on every node of " + step.datacenter()
-                : "on a node that has them: " + String.join("; ", repairs);
+                : "on a node that has them: " + String.join("; ", repairCommands);
     }
 
-    private static String repair(TablePart part, long token) {
+    private static String formatRepairCommand(TablePart part, long token) {
         return "nodetool repair --full -st " + (token - 1) + " -et " + token + " " + part.keyspace() + " "
                 + part.table();
     }
 
     /** Returns one description for each table that has any of the selected rows. */
-    private List<String> told(Function<StretchProgress, List<String>> rows) {
-        Map<String, List<String>> byTable = memory.open().entrySet().stream()
+    private List<String> describeRowsByTable(Function<SubrangeProgress, List<String>> rowSelector) {
+        Map<String, List<String>> byTable = memory.openParts().entrySet().stream()
                 .collect(Collectors.groupingBy(
                         part -> part.getKey().qualifiedTable(),
                         TreeMap::new,
-                        Collectors.flatMapping(part -> rows.apply(part.getValue()).stream(), Collectors.toList())));
+                        Collectors.flatMapping(part -> rowSelector.apply(part.getValue()).stream(), Collectors.toList())));
         return byTable.entrySet().stream()
                 .filter(table -> !table.getValue().isEmpty())
-                .map(table -> told(table.getKey(), table.getValue()))
+                .map(table -> describeRows(table.getKey(), table.getValue()))
                 .toList();
     }
 
-    private static String told(String table, List<String> rows) {
+    private static String describeRows(String table, List<String> rows) {
         return rows.size() + (rows.size() == 1 ? " row of " : " rows of ") + table + ", with the "
                 + (rows.size() == 1 ? "key " : "keys ")
-                + String.join(", ", rows.subList(0, Math.min(TOLD, rows.size())))
-                + (rows.size() > TOLD ? ", …" : "");
+                + String.join(", ", rows.subList(0, Math.min(MAX_LISTED_ROWS, rows.size())))
+                + (rows.size() > MAX_LISTED_ROWS ? ", …" : "");
     }
 
-    private List<String> evidence() {
+    private List<String> collectEvidence() {
         return keyspaces.stream()
-                .map(keyspace -> evidence(keyspace, memory.equal().getOrDefault(keyspace, ComparedRows.NONE)))
+                .map(keyspace -> describeKeyspaceEvidence(keyspace, memory.equalRows().getOrDefault(keyspace, ComparedRows.NONE)))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private String evidence(String keyspace, ComparedRows rows) {
-        PartChoice choice = PartChoice.of(step, memory.scope(), keyspace);
-        int parts = Optional.ofNullable(memory.trees().get(keyspace))
-                .map(KeyspaceRepair::commands)
+    private String describeKeyspaceEvidence(String keyspace, ComparedRows rows) {
+        PartSelection selection = PartSelection.of(step, memory.scope(), keyspace);
+        int comparedParts = Optional.ofNullable(memory.trees().get(keyspace))
+                .map(KeyspaceRepairProgress::commandCount)
                 .orElse(0);
-        String since = memory.scope()
-                .flatMap(ComparisonScope::since)
-                .map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString())
+        String previousStartText = memory.scope()
+                .flatMap(ComparisonScope::previousStartedAt)
+                .map(startedAt -> startedAt.truncatedTo(ChronoUnit.SECONDS).toString())
                 .orElse("");
-        if (choice.nodes().isPresent() && parts == 0) {
-            return "The Merkle trees of " + keyspace + " were not compared again: since " + since
+        if (selection.nodes().isPresent() && comparedParts == 0) {
+            return "The Merkle trees of " + keyspace + " were not compared again: since " + previousStartText
                     + " no node was restarted or has counted a lost hint. This assumes that hints were not truncated, paused or switched off in between"
-                    + (rows.stretches() == 0
+                    + (rows.subranges() == 0
                             ? ""
                             : ". Its counters were read again: " + rows.rows() + " rows are equal");
         }
-        String where = choice.nodes()
+        String scopeClause = selection.nodes()
                 .map(nodes -> " where " + String.join(", ", new TreeSet<>(nodes))
-                        + " have a replica; no hint for another node was counted as lost since " + since)
+                        + " have a replica; no hint for another node was counted as lost since " + previousStartText)
                 .orElse("");
-        return evidence(keyspace, where, rows)
-                + choice.certainty(parts).map(words -> ". " + words).orElse("");
+        return describeEquality(keyspace, scopeClause, rows)
+                + selection.describeCertainty(comparedParts).map(certainty -> ". " + certainty).orElse("");
     }
 
-    private static String evidence(String keyspace, String where, ComparedRows rows) {
-        String trees = "All replicas of " + keyspace + " have equal Merkle trees" + where;
-        return rows.stretches() == 0
-                ? trees
-                : trees + " but in " + ranges(rows.stretches()) + ". There, " + rows.rows() + " rows of " + keyspace
+    private static String describeEquality(String keyspace, String scopeClause, ComparedRows rows) {
+        String treesSentence = "All replicas of " + keyspace + " have equal Merkle trees" + scopeClause;
+        return rows.subranges() == 0
+                ? treesSentence
+                : treesSentence + " but in " + formatRangeCount(rows.subranges()) + ". There, " + rows.rows() + " rows of " + keyspace
                         + " are equal as a quorum of each datacenter reads them, with write times and TTLs (writes"
                         + " were under way, single replicas differ, or they are counters)";
     }
 
-    private static String ranges(int count) {
+    private static String formatRangeCount(int count) {
         return count == 1 ? "1 range" : count + " ranges";
     }
 
-    private Outcome waiting(Duration pause) {
-        double trees = keyspaces.stream()
+    private Outcome createWaitingOutcome(Duration pollDelay) {
+        double treesFraction = keyspaces.stream()
                 .mapToDouble(keyspace -> Optional.ofNullable(memory.trees().get(keyspace))
-                        .map(KeyspaceRepair::share)
+                        .map(KeyspaceRepairProgress::fractionDone)
                         .orElse(0.0))
                 .average()
                 .orElse(1);
-        int closed = memory.equal().values().stream()
-                .mapToInt(ComparedRows::stretches)
+        int closedParts = memory.equalRows().values().stream()
+                .mapToInt(ComparedRows::subranges)
                 .sum();
-        double read = memory.open().entrySet().stream()
-                .mapToDouble(part -> part.getValue().share(part.getKey().stretch()))
+        double openPartsFraction = memory.openParts().entrySet().stream()
+                .mapToDouble(part -> part.getValue().fractionDone(part.getKey().subrange()))
                 .sum();
-        double rows = closed + memory.open().size() == 0
+        double rowsFraction = closedParts + memory.openParts().size() == 0
                 ? 1
-                : (closed + read) / (closed + memory.open().size());
+                : (closedParts + openPartsFraction) / (closedParts + memory.openParts().size());
         return new Outcome.Waiting(
-                Progress.of(detail(trees), trees < 1 ? trees / 2 : (1 + rows) / 2, List.of()),
-                memory.absent().isEmpty() ? pause : WHEN_NODES_ARE_DOWN);
+                Progress.of(describeProgress(treesFraction), treesFraction < 1 ? treesFraction / 2 : (1 + rowsFraction) / 2, List.of()),
+                memory.downSince().isEmpty() ? pollDelay : SLOW_POLL_INTERVAL);
     }
 
-    private String detail(double trees) {
-        List<String> parts = new ArrayList<>();
-        parts.add("Merkle trees of " + Math.round(100 * trees) + " % of the data have been compared");
-        if (!memory.open().isEmpty()) {
-            long rows = memory.open().values().stream()
-                            .mapToLong(StretchProgress::rows)
+    private String describeProgress(double treesFraction) {
+        List<String> clauses = new ArrayList<>();
+        clauses.add("Merkle trees of " + Math.round(100 * treesFraction) + " % of the data have been compared");
+        if (!memory.openParts().isEmpty()) {
+            long rows = memory.openParts().values().stream()
+                            .mapToLong(SubrangeProgress::rows)
                             .sum()
-                    + memory.equal().values().stream()
+                    + memory.equalRows().values().stream()
                             .mapToLong(ComparedRows::rows)
                             .sum();
-            parts.add(rows + " rows have been compared where trees differ, and "
-                    + ranges(memory.open().size()) + " are left");
+            clauses.add(rows + " rows have been compared where trees differ, and "
+                    + formatRangeCount(memory.openParts().size()) + " are left");
         }
-        List<String> different = told(StretchProgress::different);
-        if (!different.isEmpty()) {
-            parts.add("different so far: " + String.join("; ", different));
+        List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
+        if (!differingRows.isEmpty()) {
+            clauses.add("different so far: " + String.join("; ", differingRows));
         }
-        if (!memory.absent().isEmpty()) {
-            parts.add("ranges on "
-                    + String.join(", ", new TreeSet<>(memory.absent().keySet()))
+        if (!memory.downSince().isEmpty()) {
+            clauses.add("ranges on "
+                    + String.join(", ", new TreeSet<>(memory.downSince().keySet()))
                     + " wait until these nodes are up");
         }
-        return String.join("; ", parts);
+        return String.join("; ", clauses);
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.verify;
 
-import io.convoy.cassandra.marks.Mark;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.cassandra.marks.HintLossSnapshot;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -14,27 +15,27 @@ import java.util.Set;
  * @param fullyComparedKeyspaces the keyspaces that are compared in full in any case, because their hints may have been
  *     dropped unnoticed
  */
-record ComparisonScope(Mark begun, Optional<Instant> since, Set<String> lacking, Set<String> whole) {
+record ComparisonScope(@JsonProperty("begun") HintLossSnapshot startSnapshot,@JsonProperty("since")  Optional<Instant> previousStartedAt,@JsonProperty("lacking")  Set<String> nodesWithPossibleLoss,@JsonProperty("whole")  Set<String> fullyComparedKeyspaces) {
 
     ComparisonScope {
-        lacking = Set.copyOf(lacking);
-        whole = Set.copyOf(whole);
+        nodesWithPossibleLoss = Set.copyOf(nodesWithPossibleLoss);
+        fullyComparedKeyspaces = Set.copyOf(fullyComparedKeyspaces);
     }
 
-    static ComparisonScope of(Mark now, Optional<Mark> before, Set<String> whole) {
-        Optional<Set<String>> lacking = before.flatMap(now::lackingSince);
+    static ComparisonScope of(HintLossSnapshot currentSnapshot, Optional<HintLossSnapshot> previousSnapshot, Set<String> fullyComparedKeyspaces) {
+        Optional<Set<String>> possibleLoss = previousSnapshot.flatMap(currentSnapshot::findNodesMissingWritesSince);
         return new ComparisonScope(
-                lacking.flatMap(nodes -> before).map(now::keepingUndeliveredOf).orElse(now),
-                lacking.flatMap(nodes -> before.map(Mark::at)),
-                lacking.orElse(Set.of()),
-                whole);
+                possibleLoss.flatMap(nodes -> previousSnapshot).map(currentSnapshot::withUndeliveredCappedAt).orElse(currentSnapshot),
+                possibleLoss.flatMap(nodes -> previousSnapshot.map(HintLossSnapshot::at)),
+                possibleLoss.orElse(Set.of()),
+                fullyComparedKeyspaces);
     }
 
     /**
      * Returns the nodes whose ranges of a keyspace must be compared. The result is empty if the whole keyspace must be
      * compared.
      */
-    Optional<Set<String>> nodes(String keyspace) {
-        return since.filter(at -> !whole.contains(keyspace)).map(at -> lacking);
+    Optional<Set<String>> findNodesToCompare(String keyspace) {
+        return previousStartedAt.filter(startedAt -> !fullyComparedKeyspaces.contains(keyspace)).map(startedAt -> nodesWithPossibleLoss);
     }
 }

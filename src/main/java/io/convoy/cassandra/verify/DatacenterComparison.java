@@ -1,15 +1,15 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.model.Allowance;
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.TokenRange;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.rows.RowComparison;
-import io.convoy.cassandra.rows.Stretch;
-import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
+import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,50 +32,50 @@ import java.util.stream.IntStream;
 final class DatacenterComparison {
 
     /** The number of keyspaces whose Merkle trees are compared at the same time. */
-    private static final int KEYSPACES = 4;
+    private static final int MAX_CONCURRENT_KEYSPACES = 4;
 
     /**
      * The number of cluster nodes for each concurrent preview command. About six nodes read their data for one command.
      */
-    private static final int NODES_OF_A_LANE = 16;
+    private static final int NODES_PER_COMMAND = 16;
 
     /** No further trees are compared while this many parts are waiting for their row comparison. */
-    private static final int MOST_UNREAD = 200;
+    private static final int MAX_UNFINISHED_PARTS = 200;
 
     private final VerifyDatacenter step;
-    private final ClusterLook look;
-    private final NearbyNodes nodes;
-    private final Executor threads;
+    private final RepairClusterSnapshot snapshot;
+    private final ReadCoordinatorSelector coordinatorSelector;
+    private final Executor executor;
     private final Instant now;
-    private final Map<String, KeyspaceRepair> trees;
-    private final Map<TablePart, StretchProgress> open;
-    private final Map<String, ComparedRows> equal;
-    private final Map<String, Instant> absent;
+    private final Map<String, KeyspaceRepairProgress> trees;
+    private final Map<TablePart, SubrangeProgress> openParts;
+    private final Map<String, ComparedRows> equalRows;
+    private final Map<String, Instant> downSince;
     private final Optional<ComparisonScope> scope;
     private final List<String> failures = new ArrayList<>();
-    private final Map<String, List<String>> counters = new HashMap<>();
-    private volatile boolean enough;
+    private final Map<String, List<String>> counterTablesByKeyspace = new HashMap<>();
+    private volatile boolean differenceLimitReached;
 
     DatacenterComparison(
-            VerifyDatacenter step, ClusterLook look, ComparisonMemory known, Instant now, Executor threads) {
+            VerifyDatacenter step, RepairClusterSnapshot snapshot, ComparisonMemory memory, Instant now, Executor executor) {
         this.step = step;
-        this.look = look;
-        this.nodes = new NearbyNodes(look);
-        this.threads = threads;
+        this.snapshot = snapshot;
+        this.coordinatorSelector = new ReadCoordinatorSelector(snapshot);
+        this.executor = executor;
         this.now = now;
-        this.trees = new HashMap<>(known.trees());
-        this.open = new ConcurrentSkipListMap<>(known.open());
-        this.equal = new HashMap<>(known.equal());
-        this.scope = known.scope();
-        Set<String> down = look.nodes(datacenters());
-        down.removeAll(look.live());
-        this.absent = known.absentAt(down);
-        known.absentForLong(now).forEach(this::compareAgain);
+        this.trees = new HashMap<>(memory.trees());
+        this.openParts = new ConcurrentSkipListMap<>(memory.openParts());
+        this.equalRows = new HashMap<>(memory.equalRows());
+        this.scope = memory.scope();
+        Set<String> downNodes = snapshot.addressesIn(datacenters());
+        downNodes.removeAll(snapshot.liveNodes());
+        this.downSince = memory.updateDownSince(downNodes);
+        memory.findNodesPastHintWindow(now).forEach(this::reopenRangesOf);
     }
 
     /** Returns the state to store for the next poll. */
-    ComparisonMemory memory() {
-        return new ComparisonMemory(trees, open, equal, absent, now, scope);
+    ComparisonMemory toMemory() {
+        return new ComparisonMemory(trees, openParts, equalRows, downSince, now, scope);
     }
 
     /**
@@ -86,34 +86,34 @@ final class DatacenterComparison {
         return failures;
     }
 
-    List<Keyspace> keyspaces() {
+    List<Keyspace> existingKeyspaces() {
         return step.keyspaces().stream()
-                .flatMap(name -> look.keyspace(name).stream())
+                .flatMap(name -> snapshot.findKeyspace(name).stream())
                 .toList();
     }
 
     /** Returns whether the trees of every keyspace that has not been dropped have been compared. */
     boolean isComplete() {
-        List<Keyspace> present = keyspaces();
-        return (present.size() == step.keyspaces().size() || look.knowsAll())
-                && present.stream().allMatch(this::isCompared);
+        List<Keyspace> existing = existingKeyspaces();
+        return (existing.size() == step.keyspaces().size() || snapshot.hasSchemaAgreement())
+                && existing.stream().allMatch(this::isCompared);
     }
 
     private boolean isCompared(Keyspace keyspace) {
-        return KeyspaceRepair.isComplete(
+        return KeyspaceRepairProgress.isComplete(
                 Optional.ofNullable(trees.get(keyspace.name())),
-                choice(keyspace).named(look.place(keyspace)));
+                partSelectionOf(keyspace).qualifyFingerprint(snapshot.placementFingerprint(keyspace)));
     }
 
-    private PartChoice choice(Keyspace keyspace) {
-        return PartChoice.of(step, scope, keyspace.name());
+    private PartSelection partSelectionOf(Keyspace keyspace) {
+        return PartSelection.of(step, scope, keyspace.name());
     }
 
     /**
      * Describes each datacenter in which the keyspace has no replicas. A comparison would find no difference there, but
      * would prove nothing.
      */
-    static List<String> ofOneSide(Keyspace keyspace, List<String> datacenters) {
+    static List<String> findMissingReplicas(Keyspace keyspace, List<String> datacenters) {
         return datacenters.stream()
                 .filter(datacenter -> keyspace.replication().isPerDatacenter()
                         && keyspace.replication().replicasIn(datacenter) == 0)
@@ -125,20 +125,20 @@ final class DatacenterComparison {
         return List.of(step.source(), step.datacenter());
     }
 
-    private RepairLedger ledger(Keyspace keyspace) {
-        return look.ledger(
+    private RepairLedger createLedger(Keyspace keyspace) {
+        return snapshot.createLedger(
                 keyspace,
                 datacenters(),
-                look.nodes(List.of(step.datacenter())),
+                snapshot.addressesIn(List.of(step.datacenter())),
                 Optional.ofNullable(trees.get(keyspace.name())),
-                choice(keyspace));
+                partSelectionOf(keyspace));
     }
 
-    private void compareAgain(String node) {
-        for (Keyspace keyspace : keyspaces()) {
-            RepairLedger ledger = ledger(keyspace);
-            ledger.reopen(node);
-            trees.put(keyspace.name(), ledger.memory());
+    private void reopenRangesOf(String node) {
+        for (Keyspace keyspace : existingKeyspaces()) {
+            RepairLedger ledger = createLedger(keyspace);
+            ledger.reopenCommandsOf(node);
+            trees.put(keyspace.name(), ledger.toMemory());
         }
     }
 
@@ -147,118 +147,118 @@ final class DatacenterComparison {
      * neither hints nor counts a missed counter update, so the hint-loss counters say nothing about them.
      */
     void openUnhintedCounters() {
-        List<Stretch> wholeRing =
-                Stretch.of(List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
-        for (Keyspace keyspace : keyspaces()) {
-            if (choice(keyspace).nodes().isPresent()) {
-                Schema.countersOf(look.node(), keyspace.name())
-                        .forEach(table -> wholeRing.forEach(stretch ->
-                                open.put(new TablePart(keyspace.name(), table, stretch), StretchProgress.notBegun())));
+        List<TokenSubrange> wholeRing =
+                TokenSubrange.of(List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
+        for (Keyspace keyspace : existingKeyspaces()) {
+            if (partSelectionOf(keyspace).nodes().isPresent()) {
+                SchemaReader.readCounterTables(snapshot.node(), keyspace.name())
+                        .forEach(table -> wholeRing.forEach(subrange ->
+                                openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
             }
         }
     }
 
     /** Excludes the matching tables from the row comparison. The predicate receives names as {@code keyspace.table}. */
-    void leaveOut(Predicate<String> isWaived) {
-        open.keySet().stream()
+    void skipTables(Predicate<String> isWaived) {
+        openParts.keySet().stream()
                 .map(TablePart::qualifiedTable)
                 .distinct()
                 .filter(isWaived)
                 .toList()
                 .forEach(table ->
-                        open.keySet().removeIf(part -> part.qualifiedTable().equals(table)));
+                        openParts.keySet().removeIf(part -> part.qualifiedTable().equals(table)));
     }
 
-    void compareTrees(Allowance allowance) {
-        keyspaces().forEach(keyspace -> failures.addAll(ofOneSide(keyspace, datacenters())));
-        Map<String, RepairLedger> ledgers = keyspaces().stream()
+    void compareTrees(AdaptiveConcurrencyLimit concurrencyLimit) {
+        existingKeyspaces().forEach(keyspace -> failures.addAll(findMissingReplicas(keyspace, datacenters())));
+        Map<String, RepairLedger> ledgers = existingKeyspaces().stream()
                 .filter(keyspace -> !isCompared(keyspace))
-                .limit(KEYSPACES)
-                .collect(Collectors.toMap(Keyspace::name, this::ledger));
-        int size = look.nodes(datacenters()).size();
-        int most = allowance.clientsWait() ? 1 : allowance.lanes() * Math.max(1, size / NODES_OF_A_LANE);
-        ComparisonMemory rows = memory();
-        boolean more = rows.unread() < MOST_UNREAD && !rows.isEnough();
-        new RepairExecution(look.link(), threads, RepairCommand.Kind.PREVIEW, Set.copyOf(datacenters()), List.of())
-                .advance(List.copyOf(ledgers.values()), look.live(), more ? most : 0)
-                .forEach(this::see);
+                .limit(MAX_CONCURRENT_KEYSPACES)
+                .collect(Collectors.toMap(Keyspace::name, this::createLedger));
+        int nodeCount = snapshot.addressesIn(datacenters()).size();
+        int maxCommands = concurrencyLimit.isLatencyHigh() ? 1 : concurrencyLimit.concurrency() * Math.max(1, nodeCount / NODES_PER_COMMAND);
+        ComparisonMemory state = toMemory();
+        boolean canStartCommands = state.countUnfinishedParts() < MAX_UNFINISHED_PARTS && !state.hasReachedDifferenceLimit();
+        new RepairCommandRunner(snapshot.clusterConnections(), executor, RepairCommand.Kind.PREVIEW, Set.copyOf(datacenters()), List.of())
+                .advance(List.copyOf(ledgers.values()), snapshot.liveNodes(), canStartCommands ? maxCommands : 0)
+                .forEach(this::openDifferingParts);
         ledgers.forEach((keyspace, ledger) -> {
-            ledger.failure().ifPresent(why -> {
-                failures.add(keyspace + ": " + why);
-                ledger.forgive();
+            ledger.findFinalFailure().ifPresent(reason -> {
+                failures.add(keyspace + ": " + reason);
+                ledger.resetExhaustedAttempts();
             });
-            trees.put(keyspace, ledger.memory());
+            trees.put(keyspace, ledger.toMemory());
         });
     }
 
     /** Schedules a row comparison wherever a completed preview found differing trees or gave no result. */
-    private void see(RepairExecution.Ended ended) {
-        Keyspace keyspace = look.keyspace(ended.command().keyspace()).orElseThrow();
-        Map<String, List<TokenRange>> different = PreviewReport.of(ended.words())
-                .toRead(
-                        ClusterLook.tables(keyspace).toList(),
-                        counters.computeIfAbsent(keyspace.name(), name -> Schema.countersOf(look.node(), name)));
-        different.forEach(
-                (table, ranges) -> Stretch.of(ranges.isEmpty() ? ended.command().ranges() : ranges)
-                        .forEach(stretch ->
-                                open.put(new TablePart(keyspace.name(), table, stretch), StretchProgress.notBegun())));
+    private void openDifferingParts(RepairCommandRunner.CompletedCommand completed) {
+        Keyspace keyspace = snapshot.findKeyspace(completed.command().keyspace()).orElseThrow();
+        Map<String, List<TokenRange>> rangesByTable = PreviewReport.parse(completed.statusText())
+                .selectRangesToRead(
+                        RepairClusterSnapshot.tableNames(keyspace).toList(),
+                        counterTablesByKeyspace.computeIfAbsent(keyspace.name(), name -> SchemaReader.readCounterTables(snapshot.node(), name)));
+        rangesByTable.forEach(
+                (table, ranges) -> TokenSubrange.of(ranges.isEmpty() ? completed.command().ranges() : ranges)
+                        .forEach(subrange ->
+                                openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
     }
 
     /** Compares the rows of the open parts until the deadline. Several workers each take one part at a time. */
-    void compareRows(Allowance allowance, long deadlineNanos) {
-        enough = memory().isEnough();
+    void compareRows(AdaptiveConcurrencyLimit concurrencyLimit, long deadlineNanos) {
+        differenceLimitReached = toMemory().hasReachedDifferenceLimit();
         // Parts that failed before come last, because their timeouts would leave no time for the others.
-        Queue<TablePart> parts = open.entrySet().stream()
+        Queue<TablePart> parts = openParts.entrySet().stream()
                 .sorted(Comparator.comparingInt(part -> part.getValue().failures()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        Map<String, Optional<RowComparison>> tables = new ConcurrentHashMap<>();
-        List<String> lanes = IntStream.range(0, Math.min(allowance.lanes(), parts.size()))
+        Map<String, Optional<RowComparison>> comparisonsByTable = new ConcurrentHashMap<>();
+        List<String> workers = IntStream.range(0, Math.min(concurrencyLimit.concurrency(), parts.size()))
                 .mapToObj(String::valueOf)
                 .toList();
-        NodeAnswers.ask(lanes, lane -> compare(parts, tables, deadlineNanos), threads);
-        List.copyOf(open.entrySet()).stream()
+        NodeResponses.queryAll(workers, worker -> compareQueuedParts(parts, comparisonsByTable, deadlineNanos), executor);
+        List.copyOf(openParts.entrySet()).stream()
                 .filter(part -> part.getValue().isEqual())
-                .forEach(part -> close(part.getKey(), part.getValue().rows()));
+                .forEach(part -> closeEqualPart(part.getKey(), part.getValue().rows()));
     }
 
-    private int compare(Queue<TablePart> parts, Map<String, Optional<RowComparison>> tables, long deadlineNanos) {
-        int compared = 0;
+    private int compareQueuedParts(Queue<TablePart> parts, Map<String, Optional<RowComparison>> comparisonsByTable, long deadlineNanos) {
+        int comparedCount = 0;
         TablePart part = parts.poll();
         while (part != null && System.nanoTime() - deadlineNanos < 0) {
-            compare(part, tables, deadlineNanos);
-            compared++;
+            comparePart(part, comparisonsByTable, deadlineNanos);
+            comparedCount++;
             part = parts.poll();
         }
-        return compared;
+        return comparedCount;
     }
 
-    private void compare(TablePart part, Map<String, Optional<RowComparison>> tables, long deadlineNanos) {
-        Optional<Keyspace> keyspace = look.keyspace(part.keyspace());
-        Optional<RowComparison> table = keyspace.flatMap(present -> tables.computeIfAbsent(
-                part.qualifiedTable(), ignored -> RowComparison.of(look.node(), part.keyspace(), part.table())));
-        if (table.isEmpty()) {
-            if (look.knowsAll()) {
+    private void comparePart(TablePart part, Map<String, Optional<RowComparison>> comparisonsByTable, long deadlineNanos) {
+        Optional<Keyspace> keyspace = snapshot.findKeyspace(part.keyspace());
+        Optional<RowComparison> comparison = keyspace.flatMap(existingKeyspace -> comparisonsByTable.computeIfAbsent(
+                part.qualifiedTable(), ignored -> RowComparison.of(snapshot.node(), part.keyspace(), part.table())));
+        if (comparison.isEmpty()) {
+            if (snapshot.hasSchemaAgreement()) {
                 // The table has been dropped.
-                open.remove(part);
+                openParts.remove(part);
             }
             return;
         }
-        StretchProgress before = open.getOrDefault(part, StretchProgress.notBegun());
-        if (enough && before.isUntouched()) {
+        SubrangeProgress progress = openParts.getOrDefault(part, SubrangeProgress.notStarted());
+        if (differenceLimitReached && progress.isUntouched()) {
             return;
         }
         try {
-            CqlNode source = nodes.of(step.source(), keyspace.orElseThrow(), part, before.failures());
-            CqlNode target = nodes.of(step.datacenter(), keyspace.orElseThrow(), part, before.failures());
-            open.put(part, table.get().advance(before, part.stretch(), source, target, now, deadlineNanos));
+            CqlNode source = coordinatorSelector.selectCoordinator(step.source(), keyspace.orElseThrow(), part, progress.failures());
+            CqlNode target = coordinatorSelector.selectCoordinator(step.datacenter(), keyspace.orElseThrow(), part, progress.failures());
+            openParts.put(part, comparison.get().advance(progress, part.subrange(), source, target, now, deadlineNanos));
         } catch (UnreachableException e) {
-            open.put(part, before.failed(String.valueOf(e.getMessage())));
+            openParts.put(part, progress.withFailure(String.valueOf(e.getMessage())));
         }
     }
 
-    private void close(TablePart part, long rows) {
-        open.remove(part);
-        equal.merge(part.keyspace(), ComparedRows.NONE.and(rows), (known, more) -> known.and(rows));
+    private void closeEqualPart(TablePart part, long rows) {
+        openParts.remove(part);
+        equalRows.merge(part.keyspace(), ComparedRows.NONE.plusSubrange(rows), (total, added) -> total.plusSubrange(rows));
     }
 }

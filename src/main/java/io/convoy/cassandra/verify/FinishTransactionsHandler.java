@@ -1,8 +1,9 @@
 package io.convoy.cassandra.verify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
@@ -31,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public final class FinishTransactionsHandler
-        implements StepHandler<FinishTransactions, FinishTransactionsHandler.Repairs> {
+        implements StepHandler<FinishTransactions, FinishTransactionsHandler.PaxosRepairMemory> {
 
-    private static final Duration SOON = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-    private final CassandraConnections links;
-    private final KnownCovers covers = new KnownCovers();
+    private final CassandraConnections connections;
+    private final RepairCommandCache commandCache = new RepairCommandCache();
 
     /**
      * The step memory of the Paxos repairs.
@@ -44,15 +45,15 @@ public final class FinishTransactionsHandler
      * @param keyspacesWithTransactions the keyspaces that need a repair
      * @param byKeyspace the progress of each keyspace's repair
      */
-    record Repairs(List<String> used, Map<String, KeyspaceRepair> byKeyspace) {
-        Repairs {
-            used = List.copyOf(used);
+    record PaxosRepairMemory(@JsonProperty("used") List<String> keyspacesWithTransactions, Map<String, KeyspaceRepairProgress> byKeyspace) {
+        PaxosRepairMemory {
+            keyspacesWithTransactions = List.copyOf(keyspacesWithTransactions);
             byKeyspace = Map.copyOf(byKeyspace);
         }
     }
 
-    public FinishTransactionsHandler(CassandraConnections links) {
-        this.links = links;
+    public FinishTransactionsHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -61,68 +62,68 @@ public final class FinishTransactionsHandler
     }
 
     @Override
-    public Class<Repairs> memoryType() {
-        return Repairs.class;
+    public Class<PaxosRepairMemory> memoryType() {
+        return PaxosRepairMemory.class;
     }
 
     @Override
-    public Outcome advance(FinishTransactions step, StepContext context, StepMemory<Repairs> memory) {
-        ClusterLook look = ClusterLook.at(links.to(context.cluster()), covers);
-        Repairs known = memory.get().orElseGet(() -> new Repairs(used(step, look), Map.of()));
+    public Outcome advance(FinishTransactions step, StepContext context, StepMemory<PaxosRepairMemory> memory) {
+        RepairClusterSnapshot snapshot = RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+        PaxosRepairMemory stored = memory.get().orElseGet(() -> new PaxosRepairMemory(findKeyspacesWithTransactions(step, snapshot), Map.of()));
         Map<String, RepairLedger> ledgers = new TreeMap<>();
-        for (String name : known.used()) {
-            look.keyspace(name)
+        for (String name : stored.keyspacesWithTransactions()) {
+            snapshot.findKeyspace(name)
                     .ifPresent(keyspace -> ledgers.put(
                             name,
-                            ledger(step, look, keyspace, known.byKeyspace().get(name))));
+                            createLedger(step, snapshot, keyspace, stored.byKeyspace().get(name))));
         }
-        new RepairExecution(
-                        look.link(),
-                        links.threads(),
+        new RepairCommandRunner(
+                        snapshot.clusterConnections(),
+                        connections.executor(),
                         RepairCommand.Kind.TRANSACTIONS,
                         Set.copyOf(step.datacenters()),
                         List.of())
-                .advance(List.copyOf(ledgers.values()), look.live(), Integer.MAX_VALUE);
-        Outcome outcome = outcome(ledgers);
-        Map<String, KeyspaceRepair> after = new HashMap<>();
-        ledgers.forEach((name, ledger) -> after.put(name, ledger.memory()));
-        memory.set(new Repairs(known.used(), after));
+                .advance(List.copyOf(ledgers.values()), snapshot.liveNodes(), Integer.MAX_VALUE);
+        Outcome outcome = decideOutcome(ledgers);
+        Map<String, KeyspaceRepairProgress> repairsByKeyspace = new HashMap<>();
+        ledgers.forEach((name, ledger) -> repairsByKeyspace.put(name, ledger.toMemory()));
+        memory.set(new PaxosRepairMemory(stored.keyspacesWithTransactions(), repairsByKeyspace));
         return outcome;
     }
 
-    private static RepairLedger ledger(
-            FinishTransactions step, ClusterLook look, Keyspace keyspace, @Nullable KeyspaceRepair known) {
+    private static RepairLedger createLedger(
+            FinishTransactions step, RepairClusterSnapshot snapshot, Keyspace keyspace, @Nullable KeyspaceRepairProgress stored) {
         List<String> datacenters = step.datacenters().stream()
                 .filter(datacenter -> !keyspace.replication().isPerDatacenter()
                         || keyspace.replication().replicasIn(datacenter) > 0)
                 .toList();
-        return look.ledger(keyspace, datacenters, look.nodes(datacenters), Optional.ofNullable(known));
+        return snapshot.createLedger(keyspace, datacenters, snapshot.addressesIn(datacenters), Optional.ofNullable(stored));
     }
 
     /** Returns the step's keyspaces in which a live node has coordinated a transaction since it started. */
-    private List<String> used(FinishTransactions step, ClusterLook look) {
-        ClusterConnections link = look.link();
+    private List<String> findKeyspacesWithTransactions(FinishTransactions step, RepairClusterSnapshot snapshot) {
+        ClusterConnections clusterConnections = snapshot.clusterConnections();
         return step.keyspaces().stream()
-                .filter(name -> look.keyspace(name).isPresent())
+                .filter(name -> snapshot.findKeyspace(name).isPresent())
                 .filter(name ->
-                        NodeAnswers.ask(look.live(), node -> link.jmx(node).transactions(name), links.threads())
-                                .given()
+                        NodeResponses.queryAll(snapshot.liveNodes(), node -> clusterConnections.storageService(node).countTransactions(name), connections.executor())
+                                .results()
                                 .values()
                                 .stream()
                                 .anyMatch(count -> count > 0))
                 .toList();
     }
 
-    private static Outcome outcome(Map<String, RepairLedger> ledgers) {
+    private static Outcome decideOutcome(Map<String, RepairLedger> ledgers) {
         for (Map.Entry<String, RepairLedger> ledger : ledgers.entrySet()) {
-            Optional<String> failure = ledger.getValue().failure();
+            Optional<String> failure = ledger.getValue().findFinalFailure();
             if (!ledger.getValue().isComplete() && failure.isPresent()) {
-                ledger.getValue().forgive();
+                ledger.getValue().resetExhaustedAttempts();
                 return Outcome.retry("Transactions of " + ledger.getKey() + " could not be finished: " + failure.get());
             }
         }
-        long ended = ledgers.values().stream().filter(RepairLedger::isComplete).count();
-        if (ended == ledgers.size()) {
+        long completedCount = ledgers.values().stream().filter(RepairLedger::isComplete).count();
+        if (completedCount == ledgers.size()) {
             return ledgers.isEmpty()
                     ? Outcome.done("No node has coordinated a lightweight transaction since it was started")
                     : Outcome.done("No lightweight transaction was left half done in "
@@ -130,9 +131,9 @@ public final class FinishTransactionsHandler
         }
         return new Outcome.Waiting(
                 Progress.of(
-                        "Lightweight transactions of " + ended + " of " + ledgers.size() + " keyspaces are finished",
-                        (double) ended / ledgers.size(),
+                        "Lightweight transactions of " + completedCount + " of " + ledgers.size() + " keyspaces are finished",
+                        (double) completedCount / ledgers.size(),
                         List.of()),
-                SOON);
+                POLL_INTERVAL);
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param differingRangesByTable the tables whose replicas differ, each with the differing ranges; the list is empty if
  *     Cassandra did not print all of them
  */
-record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
+record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRangesByTable) {
 
     /**
      * The status text for a preview that never completed because the keyspace's tables kept being created and dropped.
@@ -24,26 +24,26 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
 
     static final String NOTHING_TO_DO = "nothing to do";
 
-    private static final Pattern TABLE = Pattern.compile("^\\w+\\.(\\w+) - (\\d{1,9}) ranges, .*");
-    private static final Pattern RANGE = Pattern.compile("\\((-?\\d{1,20}),(-?\\d{1,20})]");
+    private static final Pattern TABLE_LINE = Pattern.compile("^\\w+\\.(\\w+) - (\\d{1,9}) ranges, .*");
+    private static final Pattern TOKEN_RANGE = Pattern.compile("\\((-?\\d{1,20}),(-?\\d{1,20})]");
 
     PreviewReport {
-        different = Map.copyOf(different);
+        differingRangesByTable = Map.copyOf(differingRangesByTable);
     }
 
-    static PreviewReport of(String words) {
-        Map<String, List<TokenRange>> different = new TreeMap<>();
-        List<String> lines = words.lines().toList();
+    static PreviewReport parse(String statusText) {
+        Map<String, List<TokenRange>> differingRangesByTable = new TreeMap<>();
+        List<String> lines = statusText.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
-            Matcher table = TABLE.matcher(lines.get(i));
-            if (table.matches() && !table.group(2).equals("0")) {
-                List<TokenRange> listed = i + 1 < lines.size() ? ranges(lines.get(i + 1)) : List.of();
-                boolean complete = listed.size() == Integer.parseInt(table.group(2));
-                different.put(table.group(1), complete ? listed : List.of());
+            Matcher tableMatcher = TABLE_LINE.matcher(lines.get(i));
+            if (tableMatcher.matches() && !tableMatcher.group(2).equals("0")) {
+                List<TokenRange> listedRanges = i + 1 < lines.size() ? parseRanges(lines.get(i + 1)) : List.of();
+                boolean complete = listedRanges.size() == Integer.parseInt(tableMatcher.group(2));
+                differingRangesByTable.put(tableMatcher.group(1), complete ? listedRanges : List.of());
             }
         }
         return new PreviewReport(
-                words.contains("Previewed data was in sync") || words.equals(NOTHING_TO_DO), different);
+                statusText.contains("Previewed data was in sync") || statusText.equals(NOTHING_TO_DO), differingRangesByTable);
     }
 
     /**
@@ -53,18 +53,18 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
      * @param tables all tables of the keyspace
      * @param counterTables the counter tables, which a preview always skips
      */
-    Map<String, List<TokenRange>> toRead(List<String> tables, List<String> counters) {
-        Map<String, List<TokenRange>> read = new TreeMap<>(inSync ? Map.of() : different);
-        (inSync || !different.isEmpty() ? counters : tables).forEach(table -> read.put(table, List.of()));
-        return read;
+    Map<String, List<TokenRange>> selectRangesToRead(List<String> tables, List<String> counterTables) {
+        Map<String, List<TokenRange>> rangesByTable = new TreeMap<>(inSync ? Map.of() : differingRangesByTable);
+        (inSync || !differingRangesByTable.isEmpty() ? counterTables : tables).forEach(table -> rangesByTable.put(table, List.of()));
+        return rangesByTable;
     }
 
     /** Parses the ranges in a line. Cassandra prints only the first thirty. */
-    private static List<TokenRange> ranges(String line) {
+    private static List<TokenRange> parseRanges(String line) {
         List<TokenRange> ranges = new ArrayList<>();
-        Matcher range = RANGE.matcher(line);
-        while (range.find()) {
-            ranges.add(new TokenRange(range.group(1), range.group(2)));
+        Matcher rangeMatcher = TOKEN_RANGE.matcher(line);
+        while (rangeMatcher.find()) {
+            ranges.add(new TokenRange(rangeMatcher.group(1), rangeMatcher.group(2)));
         }
         return ranges;
     }

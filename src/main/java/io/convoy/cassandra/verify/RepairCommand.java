@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param treeCount the number of Merkle trees that are built
  */
 record RepairCommand(
-        String coordinator, String keyspace, List<TokenRange> ranges, Set<String> nodes, long bytes, int trees) {
+        String coordinator, String keyspace, List<TokenRange> ranges, Set<String> nodes, long bytesPerNode, int treeCount) {
 
     /** The kinds of repair that a command can run. */
     enum Kind {
@@ -42,7 +42,7 @@ record RepairCommand(
      *
      * @param tables the tables to repair; empty means all
      */
-    Map<String, String> options(Kind kind, Set<String> datacenters, List<String> tables) {
+    Map<String, String> toRepairOptions(Kind kind, Set<String> datacenters, List<String> tables) {
         Map<String, String> options = new HashMap<>();
         options.put("parallelism", "parallel");
         options.put("primaryRange", "false");
@@ -52,7 +52,7 @@ record RepairCommand(
         options.put("dataCenters", String.join(",", new TreeSet<>(datacenters)));
         options.put(
                 "ranges",
-                String.join(",", ranges.stream().map(TokenRange::forRepair).toList()));
+                String.join(",", ranges.stream().map(TokenRange::toRepairArgument).toList()));
         if (kind == Kind.TRANSACTIONS) {
             options.put("paxosOnly", "true");
         }

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.CassandraConnections;
-import io.convoy.cassandra.marks.NodeCounts;
-import io.convoy.cassandra.marks.RepairMark;
+import io.convoy.cassandra.marks.NodeHintCounts;
+import io.convoy.cassandra.marks.RepairBaseline;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
@@ -20,16 +20,16 @@ import java.util.Set;
 
 /** Runs a full repair of every range of a keyspace between the replicas in the step's datacenters. */
 @Singleton
-public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, KeyspaceRepair> {
+public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, KeyspaceRepairProgress> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
-    private static final Duration LOOK_LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration DOWN_NODE_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
-    private final KnownCovers covers = new KnownCovers();
+    private final CassandraConnections connections;
+    private final RepairCommandCache commandCache = new RepairCommandCache();
 
-    public RepairKeyspaceHandler(CassandraConnections links) {
-        this.links = links;
+    public RepairKeyspaceHandler(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -38,19 +38,19 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
     }
 
     @Override
-    public Class<KeyspaceRepair> memoryType() {
-        return KeyspaceRepair.class;
+    public Class<KeyspaceRepairProgress> memoryType() {
+        return KeyspaceRepairProgress.class;
     }
 
     @Override
-    public Outcome advance(RepairKeyspace step, StepContext context, StepMemory<KeyspaceRepair> memory) {
+    public Outcome advance(RepairKeyspace step, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
         return advance(step, List.of(), context, memory);
     }
 
     /** Advances the repair of the given tables only; an empty list means all tables. */
-    Outcome advance(RepairKeyspace step, List<String> tables, StepContext context, StepMemory<KeyspaceRepair> memory) {
-        ClusterLook look = ClusterLook.at(links.to(context.cluster()), covers);
-        Optional<Keyspace> keyspace = look.keyspace(step.keyspace());
+    Outcome advance(RepairKeyspace step, List<String> tables, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
+        RepairClusterSnapshot snapshot = RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+        Optional<Keyspace> keyspace = snapshot.findKeyspace(step.keyspace());
         if (keyspace.isEmpty()) {
             return Outcome.giveUp("There is no keyspace " + step.keyspace() + " any more: plan again");
         }
@@ -58,50 +58,50 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                 .filter(datacenter -> !keyspace.get().replication().isPerDatacenter()
                         || keyspace.get().replication().replicasIn(datacenter) > 0)
                 .toList();
-        RepairLedger ledger = look.ledger(keyspace.get(), datacenters, look.nodes(datacenters), memory.get());
-        boolean isMarked =
+        RepairLedger ledger = snapshot.createLedger(keyspace.get(), datacenters, snapshot.addressesIn(datacenters), memory.get());
+        boolean recordsRepairMark =
                 tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
-        if (isMarked && memory.get().isEmpty()) {
-            RepairMark.begin(
+        if (recordsRepairMark && memory.get().isEmpty()) {
+            RepairBaseline.recordStart(
                     context.notes(),
                     step.keyspace(),
-                    NodeCounts.mark(look.link(), look.ring().addresses(), context.now(), links.threads()));
+                    NodeHintCounts.takeSnapshot(snapshot.clusterConnections(), snapshot.ring().addresses(), context.now(), connections.executor()));
         }
-        new RepairExecution(look.link(), links.threads(), RepairCommand.Kind.REPAIR, Set.copyOf(datacenters), tables)
-                .advance(List.of(ledger), look.live(), Integer.MAX_VALUE);
-        memory.set(ledger.memory());
-        if (isMarked && ledger.isComplete()) {
-            RepairMark.complete(context.notes(), step.keyspace());
+        new RepairCommandRunner(snapshot.clusterConnections(), connections.executor(), RepairCommand.Kind.REPAIR, Set.copyOf(datacenters), tables)
+                .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE);
+        memory.set(ledger.toMemory());
+        if (recordsRepairMark && ledger.isComplete()) {
+            RepairBaseline.recordCompletion(context.notes(), step.keyspace());
         }
-        return outcome(step, ledger, look.live(), memory);
+        return decideOutcome(step, ledger, snapshot.liveNodes(), memory);
     }
 
-    private static Outcome outcome(
-            RepairKeyspace step, RepairLedger ledger, Set<String> live, StepMemory<KeyspaceRepair> memory) {
-        int commands = ledger.commands().size();
+    private static Outcome decideOutcome(
+            RepairKeyspace step, RepairLedger ledger, Set<String> liveNodes, StepMemory<KeyspaceRepairProgress> memory) {
+        int commandCount = ledger.commands().size();
         if (ledger.isComplete()) {
-            return Outcome.done("Full repair of " + Plurals.format(ledger.ranges(), "range") + " of " + step.keyspace()
+            return Outcome.done("Full repair of " + Plurals.format(ledger.countRanges(), "range") + " of " + step.keyspace()
                     + " in " + String.join(", ", step.datacenters()) + " succeeded in "
-                    + Plurals.format(commands, "command"));
+                    + Plurals.format(commandCount, "command"));
         }
-        Optional<String> failure = ledger.failure();
+        Optional<String> failure = ledger.findFinalFailure();
         if (failure.isPresent()) {
-            ledger.forgive();
-            memory.set(ledger.memory());
+            ledger.resetExhaustedAttempts();
+            memory.set(ledger.toMemory());
             return Outcome.retry("Repair of " + step.keyspace() + " failed: " + failure.get());
         }
-        Set<String> missing = ledger.missing(live);
-        if (ledger.running().isEmpty() && !missing.isEmpty()) {
+        Set<String> downNodes = ledger.findRequiredDownNodes(liveNodes);
+        if (ledger.running().isEmpty() && !downNodes.isEmpty()) {
             return Outcome.waiting(
-                    "Repair of " + step.keyspace() + " waits for " + String.join(", ", missing)
+                    "Repair of " + step.keyspace() + " waits for " + String.join(", ", downNodes)
                             + ": without all replicas the result would prove nothing",
-                    LOOK_LATER);
+                    DOWN_NODE_POLL_INTERVAL);
         }
-        int ended = ledger.memory().count();
+        int completedCount = ledger.toMemory().countCompleted();
         Progress progress = Progress.of(
-                "Repair of " + step.keyspace() + ": " + ended + " of " + commands + " commands have ended",
-                (double) ended / commands,
+                "Repair of " + step.keyspace() + ": " + completedCount + " of " + commandCount + " commands have ended",
+                (double) completedCount / commandCount,
                 List.of());
-        return new Outcome.Waiting(progress, LOOK_AGAIN);
+        return new Outcome.Waiting(progress, POLL_INTERVAL);
     }
 }

@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
 final class RepairLedger {
 
     /** A limit that still leaves enough candidates to keep all nodes busy. */
-    private static final int MOST_OPEN = 2_000;
+    private static final int MAX_STARTABLE_LISTED = 2_000;
 
-    private final String ring;
+    private final String placementFingerprint;
     private final RepairSize size;
     private final List<RepairCommand> commands;
-    private final BitSet ended;
+    private final BitSet completed;
     private final Map<Integer, RunningRepair> running;
-    private final Map<Integer, RepairTries> tries;
+    private final Map<Integer, RepairAttempts> attemptsByCommand;
 
     /**
      * Creates the ledger for a keyspace's commands.
@@ -29,27 +29,27 @@ final class RepairLedger {
      * @param size the size estimate with which the commands were created
      * @param previousProgress the stored progress; it is ignored if its fingerprint differs
      */
-    RepairLedger(String ring, RepairSize size, List<RepairCommand> commands, Optional<KeyspaceRepair> before) {
-        Optional<KeyspaceRepair> known = before.filter(repair -> repair.ring().equals(ring));
-        this.ring = ring;
+    RepairLedger(String placementFingerprint, RepairSize size, List<RepairCommand> commands, Optional<KeyspaceRepairProgress> previousProgress) {
+        Optional<KeyspaceRepairProgress> matchingProgress = previousProgress.filter(repair -> repair.placementFingerprint().equals(placementFingerprint));
+        this.placementFingerprint = placementFingerprint;
         this.size = size;
         this.commands = commands;
-        this.ended = known.map(repair -> IndexRuns.read(repair.ended())).orElseGet(BitSet::new);
-        this.running = new TreeMap<>(known.map(KeyspaceRepair::running).orElse(Map.of()));
-        this.tries = new TreeMap<>(known.map(KeyspaceRepair::tries).orElse(Map.of()));
+        this.completed = matchingProgress.map(repair -> RunLengthCodec.decode(repair.completed())).orElseGet(BitSet::new);
+        this.running = new TreeMap<>(matchingProgress.map(KeyspaceRepairProgress::running).orElse(Map.of()));
+        this.attemptsByCommand = new TreeMap<>(matchingProgress.map(KeyspaceRepairProgress::attempts).orElse(Map.of()));
     }
 
     /** Returns the progress to store for the next poll. */
-    KeyspaceRepair memory() {
-        return new KeyspaceRepair(ring, size, commands.size(), IndexRuns.write(ended), running, tries);
+    KeyspaceRepairProgress toMemory() {
+        return new KeyspaceRepairProgress(placementFingerprint, size, commands.size(), RunLengthCodec.encode(completed), running, attemptsByCommand);
     }
 
     List<RepairCommand> commands() {
         return commands;
     }
 
-    RepairCommand command(int number) {
-        return commands.get(number);
+    RepairCommand commandAt(int index) {
+        return commands.get(index);
     }
 
     Map<Integer, RunningRepair> running() {
@@ -57,80 +57,80 @@ final class RepairLedger {
     }
 
     /** Returns the indexes of the first commands that could start now. */
-    List<Integer> open(Set<String> live) {
+    List<Integer> listStartableCommands(Set<String> liveNodes) {
         return IntStream.range(0, commands.size())
-                .filter(number -> !ended.get(number) && !running.containsKey(number))
-                .filter(number -> !tries(number).exhausted())
-                .filter(number -> live.containsAll(command(number).nodes()))
-                .limit(MOST_OPEN)
+                .filter(index -> !completed.get(index) && !running.containsKey(index))
+                .filter(index -> !attemptsOf(index).hasReachedLimit())
+                .filter(index -> liveNodes.containsAll(commandAt(index).nodes()))
+                .limit(MAX_STARTABLE_LISTED)
                 .boxed()
                 .toList();
     }
 
     /** Returns the down nodes that some incomplete command needs. */
-    Set<String> missing(Set<String> live) {
-        Set<String> missing = new TreeSet<>();
+    Set<String> findRequiredDownNodes(Set<String> liveNodes) {
+        Set<String> downNodes = new TreeSet<>();
         IntStream.range(0, commands.size())
-                .filter(number -> !ended.get(number))
-                .forEach(number -> missing.addAll(command(number).nodes()));
-        missing.removeAll(live);
-        return missing;
+                .filter(index -> !completed.get(index))
+                .forEach(index -> downNodes.addAll(commandAt(index).nodes()));
+        downNodes.removeAll(liveNodes);
+        return downNodes;
     }
 
-    void began(int number, RunningRepair repair) {
-        running.put(number, repair);
+    void markRunning(int index, RunningRepair repair) {
+        running.put(index, repair);
     }
 
     /** Removes the command from the running ones without a result, so that it can be started again. */
-    void lost(int number) {
-        running.remove(number);
+    void markNotRunning(int index) {
+        running.remove(index);
     }
 
-    void end(int number) {
-        running.remove(number);
-        tries.remove(number);
-        ended.set(number);
+    void markCompleted(int index) {
+        running.remove(index);
+        attemptsByCommand.remove(index);
+        completed.set(index);
     }
 
-    RepairTries tries(int number) {
-        return tries.getOrDefault(number, RepairTries.NONE);
+    RepairAttempts attemptsOf(int index) {
+        return attemptsByCommand.getOrDefault(index, RepairAttempts.NONE);
     }
 
-    void tried(int number, RepairTries made) {
-        tries.put(number, made);
+    void setAttempts(int index, RepairAttempts attempts) {
+        attemptsByCommand.put(index, attempts);
     }
 
     /** Resets the commands that have failed too often, so that a retry of the step starts them again. */
-    void forgive() {
-        tries.values().removeIf(RepairTries::exhausted);
+    void resetExhaustedAttempts() {
+        attemptsByCommand.values().removeIf(RepairAttempts::hasReachedLimit);
     }
 
     /**
      * Marks every completed command that involved this node as pending, because the node has missed writes for which no
      * hints are kept.
      */
-    void reopen(String node) {
-        ended.stream().filter(number -> command(number).nodes().contains(node)).forEach(ended::clear);
+    void reopenCommandsOf(String node) {
+        completed.stream().filter(index -> commandAt(index).nodes().contains(node)).forEach(completed::clear);
     }
 
     boolean isComplete() {
-        return ended.cardinality() == commands.size();
+        return completed.cardinality() == commands.size();
     }
 
     /** Returns the reason why a command failed too often, but only once no other command can make progress. */
-    Optional<String> failure() {
-        boolean goesOn = !running.isEmpty()
+    Optional<String> findFinalFailure() {
+        boolean canProgress = !running.isEmpty()
                 || IntStream.range(0, commands.size())
-                        .anyMatch(number -> !ended.get(number) && !tries(number).exhausted());
-        return goesOn
+                        .anyMatch(index -> !completed.get(index) && !attemptsOf(index).hasReachedLimit());
+        return canProgress
                 ? Optional.empty()
-                : tries.values().stream()
-                        .filter(RepairTries::exhausted)
+                : attemptsByCommand.values().stream()
+                        .filter(RepairAttempts::hasReachedLimit)
                         .findFirst()
-                        .map(made -> made.why() + (made.tablesChanged() ? " (its tables have changed meanwhile)" : ""));
+                        .map(attempts -> attempts.lastFailure() + (attempts.haveTablesChanged() ? " (its tables have changed meanwhile)" : ""));
     }
 
-    int ranges() {
+    int countRanges() {
         return commands.stream().mapToInt(command -> command.ranges().size()).sum();
     }
 }

@@ -16,51 +16,51 @@ record RepairSize(long bytes, int tables) {
      * About what a node reads in two minutes. A lost command costs no more than that, and its trees fit into any
      * coordinator's memory.
      */
-    static final long MOST_BYTES = 4L << 30;
+    static final long MAX_BYTES_PER_COMMAND = 4L << 30;
 
     /** Limits the trees of one command, because Cassandra builds them all at once. */
-    static final int MOST_TREES = 256;
+    static final int MAX_TREES_PER_COMMAND = 256;
 
     /**
      * The size below which all of a keyspace's trees count as one. They are small, because a tree has no more leaves
      * than there are partitions.
      */
-    private static final long SMALL = 64L << 20;
+    private static final long SMALL_KEYSPACE_BYTES = 64L << 20;
 
-    private static final double RING = Math.pow(2, 64);
+    private static final double RING_SIZE = Math.pow(2, 64);
 
     /** Extrapolates the keyspace's size from one node's data and the ranges that it owns. */
-    static RepairSize of(long onOneNode, List<TokenRange> itsRanges, int tables) {
-        double share = itsRanges.stream().mapToDouble(RepairSize::share).sum();
-        long bytes = share == 0 ? onOneNode : (long) (onOneNode / Math.min(1, share));
-        return new RepairSize(bytes, bytes < SMALL ? 1 : tables);
+    static RepairSize estimate(long nodeBytes, List<TokenRange> nodeRanges, int tables) {
+        double share = nodeRanges.stream().mapToDouble(RepairSize::fractionOfRing).sum();
+        long bytes = share == 0 ? nodeBytes : (long) (nodeBytes / Math.min(1, share));
+        return new RepairSize(bytes, bytes < SMALL_KEYSPACE_BYTES ? 1 : tables);
     }
 
-    long bytes(TokenRange range) {
-        return (long) (bytes * share(range));
+    long estimateBytesIn(TokenRange range) {
+        return (long) (bytes * fractionOfRing(range));
     }
 
     /** Splits a range into equal pieces, none of which exceeds the byte limit of a command. */
-    List<TokenRange> pieces(TokenRange range) {
-        long count = bytes(range) / MOST_BYTES + 1;
-        if (count == 1) {
+    List<TokenRange> splitRange(TokenRange range) {
+        long pieceCount = estimateBytesIn(range) / MAX_BYTES_PER_COMMAND + 1;
+        if (pieceCount == 1) {
             return List.of(range);
         }
         long left = Long.parseLong(range.left());
         long width = Long.parseLong(range.right()) - left;
         // Tokens wrap around like 64-bit integers, and a width of 0 means the whole ring.
-        long step = Long.divideUnsigned(width == 0 ? -1 : width, count);
+        long pieceWidth = Long.divideUnsigned(width == 0 ? -1 : width, pieceCount);
         List<TokenRange> pieces = new ArrayList<>();
-        for (long i = 0; i < count; i++) {
-            String end = i == count - 1 ? range.right() : String.valueOf(left + (i + 1) * step);
-            pieces.add(new TokenRange(String.valueOf(left + i * step), end));
+        for (long i = 0; i < pieceCount; i++) {
+            String end = i == pieceCount - 1 ? range.right() : String.valueOf(left + (i + 1) * pieceWidth);
+            pieces.add(new TokenRange(String.valueOf(left + i * pieceWidth), end));
         }
         return List.copyOf(pieces);
     }
 
-    private static double share(TokenRange range) {
+    private static double fractionOfRing(TokenRange range) {
         long width = Long.parseLong(range.right()) - Long.parseLong(range.left());
-        double unsigned = width < 0 ? (double) width + RING : (double) width;
-        return width == 0 ? 1 : unsigned / RING;
+        double unsignedWidth = width < 0 ? (double) width + RING_SIZE : (double) width;
+        return width == 0 ? 1 : unsignedWidth / RING_SIZE;
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.CassandraConnections;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
@@ -13,14 +13,14 @@ import java.util.List;
 
 /** Repairs the materialized views that a keyspace currently has, but none of its base tables. */
 @Singleton
-final class RepairViewsHandler implements StepHandler<RepairViews, KeyspaceRepair> {
+final class RepairViewsHandler implements StepHandler<RepairViews, KeyspaceRepairProgress> {
 
-    private final CassandraConnections links;
-    private final RepairKeyspaceHandler repair;
+    private final CassandraConnections connections;
+    private final RepairKeyspaceHandler repairHandler;
 
-    RepairViewsHandler(CassandraConnections links) {
-        this.links = links;
-        this.repair = new RepairKeyspaceHandler(links);
+    RepairViewsHandler(CassandraConnections connections) {
+        this.connections = connections;
+        this.repairHandler = new RepairKeyspaceHandler(connections);
     }
 
     @Override
@@ -29,18 +29,18 @@ final class RepairViewsHandler implements StepHandler<RepairViews, KeyspaceRepai
     }
 
     @Override
-    public Class<KeyspaceRepair> memoryType() {
-        return KeyspaceRepair.class;
+    public Class<KeyspaceRepairProgress> memoryType() {
+        return KeyspaceRepairProgress.class;
     }
 
     @Override
-    public Outcome advance(RepairViews step, StepContext context, StepMemory<KeyspaceRepair> memory) {
-        List<String> views = Schema.keyspaces(links.to(context.cluster()).anyCql()).stream()
+    public Outcome advance(RepairViews step, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
+        List<String> views = SchemaReader.readKeyspaces(connections.forCluster(context.cluster()).connectToAnyNode()).stream()
                 .filter(keyspace -> keyspace.name().equals(step.keyspace()))
-                .flatMap(keyspace -> keyspace.views().stream())
+                .flatMap(keyspace -> keyspace.viewNames().stream())
                 .toList();
         return views.isEmpty()
                 ? Outcome.done("Keyspace " + step.keyspace() + " has no materialized view any more")
-                : repair.advance(new RepairKeyspace(step.keyspace(), step.datacenters()), views, context, memory);
+                : repairHandler.advance(new RepairKeyspace(step.keyspace(), step.datacenters()), views, context, memory);
     }
 }

@@ -1,14 +1,15 @@
 package io.convoy.cassandra.verify;
 
-import io.convoy.cassandra.rows.Stretch;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.cassandra.rows.TokenSubrange;
 
 /** The rows of one table within one token subrange. */
-record TablePart(String keyspace, String table, Stretch stretch) implements Comparable<TablePart> {
+record TablePart(String keyspace, String table,@JsonProperty("stretch")  TokenSubrange subrange) implements Comparable<TablePart> {
 
     /** Parses the format of {@link #toString}. Jackson finds this method by its name. */
     static TablePart fromString(String text) {
         String[] parts = text.split("\\|", -1);
-        return new TablePart(parts[0], parts[1], new Stretch(Long.parseLong(parts[2]), Long.parseLong(parts[3])));
+        return new TablePart(parts[0], parts[1], new TokenSubrange(Long.parseLong(parts[2]), Long.parseLong(parts[3])));
     }
 
     String qualifiedTable() {
@@ -22,6 +23,6 @@ record TablePart(String keyspace, String table, Stretch stretch) implements Comp
 
     @Override
     public String toString() {
-        return keyspace + "|" + table + "|" + stretch.after() + "|" + stretch.until();
+        return keyspace + "|" + table + "|" + subrange.after() + "|" + subrange.until();
     }
 }

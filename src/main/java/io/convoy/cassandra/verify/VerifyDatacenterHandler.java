@@ -1,12 +1,12 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.CassandraConnections;
-import io.convoy.cassandra.marks.Mark;
-import io.convoy.cassandra.marks.Marks;
-import io.convoy.cassandra.marks.NodeCounts;
-import io.convoy.cassandra.model.Allowance;
+import io.convoy.cassandra.marks.HintLossSnapshot;
+import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.NodeHintCounts;
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
@@ -35,17 +35,17 @@ import java.util.stream.Stream;
 @Singleton
 public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacenter, ComparisonMemory> {
 
-    private static final Duration BUDGET = Duration.ofSeconds(3);
+    private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
 
-    private static final Duration TRY_AGAIN = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
-    private final CassandraConnections links;
-    private final Marks marks;
-    private final KnownCovers covers = new KnownCovers();
+    private final CassandraConnections connections;
+    private final ComparisonBaselines hintLossSnapshots;
+    private final RepairCommandCache commandCache = new RepairCommandCache();
 
-    public VerifyDatacenterHandler(CassandraConnections links, Marks marks) {
-        this.links = links;
-        this.marks = marks;
+    public VerifyDatacenterHandler(CassandraConnections connections, ComparisonBaselines hintLossSnapshots) {
+        this.connections = connections;
+        this.hintLossSnapshots = hintLossSnapshots;
     }
 
     @Override
@@ -60,43 +60,43 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
 
     @Override
     public Outcome advance(VerifyDatacenter step, StepContext context, StepMemory<ComparisonMemory> memory) {
-        ClusterLook look = ClusterLook.at(links.to(context.cluster()), covers);
-        Allowance allowance = look.link().allowance(look.live(), links.threads());
-        ComparisonMemory known = ComparisonMemory.of(memory, context.now());
+        RepairClusterSnapshot snapshot = RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+        AdaptiveConcurrencyLimit concurrencyLimit = snapshot.clusterConnections().updateConcurrencyLimit(snapshot.liveNodes(), connections.executor());
+        ComparisonMemory stored = ComparisonMemory.loadUnlessStale(memory, context.now());
         DatacenterComparison comparison = new DatacenterComparison(
                 step,
-                look,
-                known.scope().isPresent() ? known : known.within(scope(step, context, look)),
+                snapshot,
+                stored.scope().isPresent() ? stored : stored.withScope(determineScope(step, context, snapshot)),
                 context.now(),
-                links.threads());
-        if (known.scope().isEmpty() && !isStandstill(step)) {
+                connections.executor());
+        if (stored.scope().isEmpty() && !isStandstill(step)) {
             comparison.openUnhintedCounters();
         }
-        comparison.compareTrees(allowance);
-        comparison.leaveOut(table -> isWaived(context, table));
-        memory.set(comparison.memory());
-        long deadline = System.nanoTime() + BUDGET.toNanos();
-        comparison.compareRows(allowance, deadline);
-        memory.set(comparison.memory());
+        comparison.compareTrees(concurrencyLimit);
+        comparison.skipTables(table -> isWaived(context, table));
+        memory.set(comparison.toMemory());
+        long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
+        comparison.compareRows(concurrencyLimit, deadline);
+        memory.set(comparison.toMemory());
         ComparisonReport report = new ComparisonReport(
                 step,
-                comparison.keyspaces().stream().map(Keyspace::name).toList(),
-                comparison.memory(),
+                comparison.existingKeyspaces().stream().map(Keyspace::name).toList(),
+                comparison.toMemory(),
                 comparison.failures());
-        Outcome outcome = report.outcome(
+        Outcome outcome = report.decideOutcome(
                 comparison.isComplete(),
-                isBusy(comparison, deadline, allowance),
+                canContinueAtOnce(comparison, deadline, concurrencyLimit),
                 context.confirmation(),
                 "./convoy answer " + context.cluster().name() + " " + context.step());
         if (outcome instanceof Outcome.Done done) {
-            keepMark(step, context, look, comparison);
+            saveHintLossSnapshot(step, context, snapshot, comparison);
             return new Outcome.Done(Stream.concat(done.evidence().stream(), describeWaivedTables(context, comparison))
                     .toList());
         }
         Optional<Outcome> objection =
                 outcome instanceof Outcome.Waiting ? Optional.empty() : offerWaivers(context, outcome, report);
         if (objection.isEmpty() && outcome instanceof Outcome.Failed) {
-            memory.set(comparison.memory().triedAnew());
+            memory.set(comparison.toMemory().withoutReadFailures());
         }
         return objection.orElse(outcome);
     }
@@ -105,7 +105,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         String summary = outcome instanceof Outcome.Blocked blocked
                 ? blocked.reason()
                 : "Some tables cannot be compared. Convoy keeps trying to read them";
-        return StepObjections.raise(context, summary, report.listUncomparableTables(), TRY_AGAIN);
+        return StepObjections.raise(context, summary, report.listUncomparableTables(), RETRY_INTERVAL);
     }
 
     private static boolean isWaived(StepContext context, String table) {
@@ -113,8 +113,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     private static Stream<String> describeWaivedTables(StepContext context, DatacenterComparison comparison) {
-        return comparison.keyspaces().stream()
-                .flatMap(keyspace -> ClusterLook.tables(keyspace).map(table -> keyspace.name() + "." + table))
+        return comparison.existingKeyspaces().stream()
+                .flatMap(keyspace -> RepairClusterSnapshot.tableNames(keyspace).map(table -> keyspace.name() + "." + table))
                 .filter(table -> isWaived(context, table))
                 .map(table -> "Table " + table + " is waived: the statements above do not cover it");
     }
@@ -124,21 +124,21 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * comparison skipped constantly changing rows, nothing is saved and the second checks them again. A repeated
      * comparison always saves.
      */
-    private void keepMark(
-            VerifyDatacenter step, StepContext context, ClusterLook look, DatacenterComparison comparison) {
-        if (!comparison.memory().open().isEmpty() && !step.again().orElse(false)) {
+    private void saveHintLossSnapshot(
+            VerifyDatacenter step, StepContext context, RepairClusterSnapshot snapshot, DatacenterComparison comparison) {
+        if (!comparison.toMemory().openParts().isEmpty() && !step.again().orElse(false)) {
             return;
         }
-        Set<String> compared = new HashSet<>(step.keyspaces());
+        Set<String> comparedKeyspaces = new HashSet<>(step.keyspaces());
         if (isStandstill(step)) {
-            comparison.keyspaces().stream()
-                    .filter(keyspace -> Schema.isPartlyUnhinted(look.node(), keyspace))
-                    .forEach(keyspace -> compared.remove(keyspace.name()));
+            comparison.existingKeyspaces().stream()
+                    .filter(keyspace -> SchemaReader.canMissWritesWithoutHints(snapshot.node(), keyspace))
+                    .forEach(keyspace -> comparedKeyspaces.remove(keyspace.name()));
         }
         comparison
-                .memory()
+                .toMemory()
                 .scope()
-                .ifPresent(scope -> marks.keep(context.cluster().name(), step.datacenter(), compared, scope.begun()));
+                .ifPresent(scope -> hintLossSnapshots.saveBaseline(context.cluster().name(), step.datacenter(), comparedKeyspaces, scope.startSnapshot()));
     }
 
     private static boolean isStandstill(VerifyDatacenter step) {
@@ -149,28 +149,28 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * Determines what must be compared. Data that was equal earlier is still equal if hints were kept for every write
      * that a node missed since.
      */
-    private ComparisonScope scope(VerifyDatacenter step, StepContext context, ClusterLook look) {
-        Mark now = NodeCounts.mark(look.link(), look.ring().addresses(), context.now(), links.threads());
-        Set<String> unhinted = look.keyspaces().values().stream()
+    private ComparisonScope determineScope(VerifyDatacenter step, StepContext context, RepairClusterSnapshot snapshot) {
+        HintLossSnapshot hintLossSnapshot = NodeHintCounts.takeSnapshot(snapshot.clusterConnections(), snapshot.ring().addresses(), context.now(), connections.executor());
+        Set<String> keyspacesThatMayLoseHints = snapshot.keyspaces().values().stream()
                 .filter(isStandstill(step) ? Keyspace::hasShortLivedHints : Keyspace::mayLoseHints)
                 .map(Keyspace::name)
                 .collect(Collectors.toSet());
         return ComparisonScope.of(
-                now,
+                hintLossSnapshot,
                 step.again()
-                        .filter(again -> again)
-                        .flatMap(again ->
-                                marks.of(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
-                unhinted);
+                        .filter(isRepeat -> isRepeat)
+                        .flatMap(isRepeat ->
+                                hintLossSnapshots.findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
+                keyspacesThatMayLoseHints);
     }
 
     /**
      * Returns whether the next poll should follow at once. If clients see high latency, a longer pause lets the nodes
      * serve them.
      */
-    private static boolean isBusy(DatacenterComparison comparison, long deadlineNanos, Allowance allowance) {
-        boolean more = System.nanoTime() - deadlineNanos >= 0
-                || comparison.memory().open().isEmpty();
-        return more && !allowance.clientsWait();
+    private static boolean canContinueAtOnce(DatacenterComparison comparison, long deadlineNanos, AdaptiveConcurrencyLimit concurrencyLimit) {
+        boolean hasMoreWork = System.nanoTime() - deadlineNanos >= 0
+                || comparison.toMemory().openParts().isEmpty();
+        return hasMoreWork && !concurrencyLimit.isLatencyHigh();
     }
 }

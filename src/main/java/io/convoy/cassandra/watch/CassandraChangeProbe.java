@@ -3,12 +3,12 @@ package io.convoy.cassandra.watch;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
@@ -32,16 +32,16 @@ import java.util.stream.Stream;
 @Singleton
 final class CassandraChangeProbe implements DriftProbe {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    public CassandraChangeProbe(CassandraConnections links) {
-        this.links = links;
+    public CassandraChangeProbe(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
-    public boolean watches(ChangePlan plan) {
+    public boolean supportsPlan(ChangePlan plan) {
         return (plan.strategy().equals(DatacenterMigration.STRATEGY) || isOnKubernetes(plan))
-                && PlanFacts.haveSeenTheCluster(plan.facts());
+                && PlanFacts.wasClusterObserved(plan.facts());
     }
 
     private static boolean isOnKubernetes(ChangePlan plan) {
@@ -49,29 +49,29 @@ final class CassandraChangeProbe implements DriftProbe {
     }
 
     @Override
-    public List<Difference> differences(Cluster cluster, Position at) {
-        ClusterConnections link = links.to(cluster);
-        CqlNode node = link.anyCql();
+    public List<Difference> findDrift(Cluster cluster, Position position) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        CqlNode node = clusterConnections.connectToAnyNode();
         Ring ring = Ring.read(node);
-        Map<String, Replication> keyspaces = Schema.replications(node);
+        Map<String, Replication> keyspaces = SchemaReader.readReplications(node);
         return Stream.of(
-                        new ExpectedRing(at).differences(ring.peers()),
-                        new ExpectedKeyspaces(at).differences(keyspaces),
-                        repairs(link, ring, at))
+                        new ExpectedRing(position).findDifferences(ring.peers()),
+                        new ExpectedKeyspaces(position).findDifferences(keyspaces),
+                        findExternalRepairs(clusterConnections, ring, position))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private List<Difference> repairs(ClusterConnections link, Ring ring, Position at) {
-        if (at.currentSteps().stream().noneMatch(CassandraChangeProbe::rebuilds)) {
+    private List<Difference> findExternalRepairs(ClusterConnections clusterConnections, Ring ring, Position position) {
+        if (position.currentSteps().stream().noneMatch(CassandraChangeProbe::isRebuildStep)) {
             return List.of();
         }
-        return ForeignRepairs.among(NodeAnswers.ask(
-                        ring.addresses(), address -> new NodeViews(link.cql(address)).repairing(), links.threads())
-                .given());
+        return ExternalRepairs.toDifferences(NodeResponses.queryAll(
+                        ring.addresses(), address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(), connections.executor())
+                .results());
     }
 
-    private static boolean rebuilds(Step step) {
+    private static boolean isRebuildStep(Step step) {
         return step instanceof RebuildDatacenter || step instanceof RebuildPods || step instanceof RebuildByOperator;
     }
 }

@@ -5,13 +5,13 @@ import io.convoy.base.Refusal;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.Credentials;
+import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.SoftwareLook;
+import io.convoy.cassandra.ring.ServerSoftwareCheck;
 import io.convoy.inventory.discovery.ClusterDiscovery;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
@@ -28,10 +28,10 @@ import java.util.Optional;
 @Singleton
 final class CassandraDiscovery implements ClusterDiscovery {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    public CassandraDiscovery(CassandraConnections links) {
-        this.links = links;
+    public CassandraDiscovery(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -40,24 +40,24 @@ final class CassandraDiscovery implements ClusterDiscovery {
     }
 
     @Override
-    public Cluster discover(Access access) {
+    public Cluster discoverCluster(Access access) {
         Endpoint address = access.contactPoints().get(0);
-        CassandraCluster unknown = DiscoveredCluster.unknown(access);
-        try (ClusterConnections link = links.once(unknown)) {
-            CqlNode node = link.anyCql();
-            SoftwareLook.expectCassandra(node);
-            Ring ring = Ring.of(link, node);
-            return DiscoveredCluster.of(ring, dataSize(link, ring), access);
-        } catch (Credentials.UnreadableSecret e) {
+        CassandraCluster placeholder = RingToInventoryMapper.createPlaceholder(access);
+        try (ClusterConnections clusterConnections = connections.openForDiscovery(placeholder)) {
+            CqlNode node = clusterConnections.connectToAnyNode();
+            ServerSoftwareCheck.requireCassandra(node);
+            Ring ring = Ring.of(clusterConnections, node);
+            return RingToInventoryMapper.toCluster(ring, readDataSize(clusterConnections, ring), access);
+        } catch (CredentialResolver.UnreadableSecretException e) {
             // The caller may be probing for secrets, so the message reveals neither the name nor its content.
             throw Refusal.invalidAt(
                     "/credentials",
                     "The server finds no usable user:password there: check convoy.secrets in its configuration");
         } catch (UnreachableClusterException | UnreachableException e) {
-            throw refusal(address, String.valueOf(e.getMessage()));
+            throw createRefusal(address, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             // Cassandra allows names that are invalid in an inventory.
-            throw refusal(address, "its names are not valid in an inventory: " + e.getMessage());
+            throw createRefusal(address, "its names are not valid in an inventory: " + e.getMessage());
         }
     }
 
@@ -66,7 +66,7 @@ final class CassandraDiscovery implements ClusterDiscovery {
      * to find the layer that fails.
      */
     @Override
-    public List<String> warnings(Cluster discovered) {
+    public List<String> findWarnings(Cluster discovered) {
         Optional<String> address = discovered.datacenters().stream()
                 .flatMap(datacenter -> datacenter.nodes(discovered.name()).stream())
                 .flatMap(node -> node.address().stream())
@@ -74,8 +74,8 @@ final class CassandraDiscovery implements ClusterDiscovery {
         if (discovered.profile().dataSize().isPresent() || address.isEmpty()) {
             return List.of();
         }
-        try (ClusterConnections link = links.once(discovered)) {
-            link.jmx(address.get()).operationMode();
+        try (ClusterConnections clusterConnections = connections.openForDiscovery(discovered)) {
+            clusterConnections.storageService(address.get()).operationMode();
             return List.of();
         } catch (UnreachableException | NodeRefusedException e) {
             return List.of("Convoy needs JMX on every node to move this cluster. " + e.getMessage()
@@ -83,15 +83,15 @@ final class CassandraDiscovery implements ClusterDiscovery {
         }
     }
 
-    private static Optional<ByteSize> dataSize(ClusterConnections link, Ring ring) {
-        GossipView gossip = GossipView.ofAny(ring.addresses(), link);
+    private static Optional<ByteSize> readDataSize(ClusterConnections clusterConnections, Ring ring) {
+        GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
         long bytes = ring.addresses().stream()
-                .mapToLong(address -> gossip.load(address).bytes())
+                .mapToLong(address -> gossip.loadOf(address).bytes())
                 .sum();
         return bytes == 0 ? Optional.empty() : Optional.of(new ByteSize(bytes));
     }
 
-    private static Refusal refusal(Endpoint address, String why) {
-        return Refusal.invalidAt("/address", "The cluster at " + address + " could not be read: " + why);
+    private static Refusal createRefusal(Endpoint address, String reason) {
+        return Refusal.invalidAt("/address", "The cluster at " + address + " could not be read: " + reason);
     }
 }

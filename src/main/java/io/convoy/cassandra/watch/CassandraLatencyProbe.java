@@ -2,7 +2,7 @@ package io.convoy.cassandra.watch;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.ClientLatency;
@@ -24,50 +24,50 @@ import javax.management.ObjectName;
 @Singleton
 final class CassandraLatencyProbe implements LatencyProbe {
 
-    private static final List<String> FAILURES = List.of("Timeouts", "Unavailables", "Failures");
+    private static final List<String> FAILURE_METRICS = List.of("Timeouts", "Unavailables", "Failures");
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    CassandraLatencyProbe(CassandraConnections links) {
-        this.links = links;
+    CassandraLatencyProbe(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
-    public boolean probes(Cluster cluster) {
+    public boolean supportsCluster(Cluster cluster) {
         return cluster.kind() == ClusterKind.CASSANDRA;
     }
 
     @Override
-    public Optional<ClientLatency> latency(Cluster cluster) {
-        ClusterConnections link = links.to(cluster);
-        return ClientLatency.aggregate(NodeAnswers.ask(
-                        Ring.of(link).addresses(),
-                        address -> link.jmxNode(address).ask(CassandraLatencyProbe::read),
-                        links.threads())
-                .given()
+    public Optional<ClientLatency> readLatency(Cluster cluster) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        return ClientLatency.aggregate(NodeResponses.queryAll(
+                        Ring.of(clusterConnections).addresses(),
+                        address -> clusterConnections.jmxNode(address).call(CassandraLatencyProbe::readLatencies),
+                        connections.executor())
+                .results()
                 .values()
                 .stream()
                 .flatMap(List::stream)
                 .toList());
     }
 
-    private static List<ClientLatency> read(MBeanServerConnection beans) throws IOException, JMException {
-        List<ClientLatency> all = new ArrayList<>();
+    private static List<ClientLatency> readLatencies(MBeanServerConnection beans) throws IOException, JMException {
+        List<ClientLatency> latencies = new ArrayList<>();
         for (String scope : List.of("Read", "Write")) {
-            double failures = 0;
-            for (String name : FAILURES) {
-                failures += number(beans, scope, name, "OneMinuteRate");
+            double failureRate = 0;
+            for (String name : FAILURE_METRICS) {
+                failureRate += readMetric(beans, scope, name, "OneMinuteRate");
             }
-            all.add(new ClientLatency(
-                    micros(number(beans, scope, "Latency", "50thPercentile")),
-                    micros(number(beans, scope, "Latency", "99thPercentile")),
-                    number(beans, scope, "Latency", "OneMinuteRate"),
-                    failures));
+            latencies.add(new ClientLatency(
+                    fromMicros(readMetric(beans, scope, "Latency", "50thPercentile")),
+                    fromMicros(readMetric(beans, scope, "Latency", "99thPercentile")),
+                    readMetric(beans, scope, "Latency", "OneMinuteRate"),
+                    failureRate));
         }
-        return all;
+        return latencies;
     }
 
-    private static Duration micros(double micros) {
+    private static Duration fromMicros(double micros) {
         return Duration.of(Math.round(micros), ChronoUnit.MICROS);
     }
 
@@ -75,10 +75,10 @@ final class CassandraLatencyProbe implements LatencyProbe {
      * Reads one attribute of a ClientRequest metric. It returns 0 for NaN, which Cassandra reports before the first
      * request.
      */
-    private static double number(MBeanServerConnection beans, String scope, String name, String attribute)
+    private static double readMetric(MBeanServerConnection beans, String scope, String name, String attribute)
             throws IOException, JMException {
         ObjectName bean =
-                StorageService.bean("org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
+                StorageService.toObjectName("org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
         double value = ((Number) beans.getAttribute(bean, attribute)).doubleValue();
         return Double.isFinite(value) ? value : 0;
     }

@@ -2,7 +2,7 @@ package io.convoy.cassandra.watch;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.Guardrails;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.hooks.freeze.NodeGuardrails;
@@ -18,52 +18,52 @@ import java.util.function.Function;
 @Singleton
 public final class CassandraSchemaGuard implements SchemaGuard {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    public CassandraSchemaGuard(CassandraConnections links) {
-        this.links = links;
+    public CassandraSchemaGuard(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
-    public boolean guards(Cluster cluster) {
+    public boolean supportsCluster(Cluster cluster) {
         return cluster.kind() == ClusterKind.CASSANDRA;
     }
 
     @Override
     public List<NodeGuardrails> enforce(Cluster cluster) {
-        return onEveryNode(cluster, Guardrails::enforce);
+        return applyToEveryNode(cluster, Guardrails::enforce);
     }
 
     @Override
     public List<NodeGuardrails> restore(Cluster cluster, List<NodeGuardrails.GuardrailSetting> originals) {
-        ClusterConnections link = links.to(cluster);
-        return onEveryNode(link, address -> new Guardrails(link.jmxNode(address))
-                .restore(originals.stream()
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        return applyToEveryNode(clusterConnections, address -> new Guardrails(clusterConnections.jmxNode(address))
+                .restoreOriginals(originals.stream()
                         .filter(setting -> setting.node().equals(address))
                         .toList()));
     }
 
     @Override
-    public List<NodeGuardrails> look(Cluster cluster) {
-        return onEveryNode(cluster, Guardrails::look);
+    public List<NodeGuardrails> readGuardrails(Cluster cluster) {
+        return applyToEveryNode(cluster, Guardrails::readState);
     }
 
-    private List<NodeGuardrails> onEveryNode(Cluster cluster, Function<Guardrails, NodeGuardrails> act) {
-        ClusterConnections link = links.to(cluster);
-        return onEveryNode(link, address -> act.apply(new Guardrails(link.jmxNode(address))));
+    private List<NodeGuardrails> applyToEveryNode(Cluster cluster, Function<Guardrails, NodeGuardrails> action) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        return applyToEveryNode(clusterConnections, address -> action.apply(new Guardrails(clusterConnections.jmxNode(address))));
     }
 
-    private List<NodeGuardrails> onEveryNode(ClusterConnections link, Function<String, NodeGuardrails> act) {
-        Ring ring = Ring.of(link);
-        NodeAnswers<NodeGuardrails> answers = NodeAnswers.ask(ring.addresses(), act, links.threads());
+    private List<NodeGuardrails> applyToEveryNode(ClusterConnections clusterConnections, Function<String, NodeGuardrails> action) {
+        Ring ring = Ring.of(clusterConnections);
+        NodeResponses<NodeGuardrails> answers = NodeResponses.queryAll(ring.addresses(), action, connections.executor());
         return ring.addresses().stream()
                 .map(address ->
-                        Optional.ofNullable(answers.given().get(address)).orElseGet(() -> silent(address, answers)))
+                        Optional.ofNullable(answers.results().get(address)).orElseGet(() -> unreachableResult(address, answers)))
                 .toList();
     }
 
-    private static NodeGuardrails silent(String address, NodeAnswers<NodeGuardrails> answers) {
+    private static NodeGuardrails unreachableResult(String address, NodeResponses<NodeGuardrails> answers) {
         return new NodeGuardrails(
-                address, false, List.of(), Optional.ofNullable(answers.silent().get(address)));
+                address, false, List.of(), Optional.ofNullable(answers.failures().get(address)));
     }
 }

@@ -2,10 +2,10 @@ package io.convoy.cassandra.watch;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.ring.GossipView;
-import io.convoy.cassandra.ring.NodePulse;
+import io.convoy.cassandra.ring.NodeStatusSample;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
@@ -28,64 +28,64 @@ import java.util.stream.Collectors;
 @Singleton
 public final class CassandraStatusProbe implements StatusProbe {
 
-    private final CassandraConnections links;
+    private final CassandraConnections connections;
 
-    public CassandraStatusProbe(CassandraConnections links) {
-        this.links = links;
+    public CassandraStatusProbe(CassandraConnections connections) {
+        this.connections = connections;
     }
 
     @Override
-    public boolean probes(Cluster cluster) {
+    public boolean supports(Cluster cluster) {
         return cluster.kind() == ClusterKind.CASSANDRA;
     }
 
     @Override
-    public List<ObservedNode> probe(Cluster cluster) {
-        ClusterConnections link = links.to(cluster);
-        Ring ring = Ring.of(link);
-        KnownNodes known = KnownNodes.of(cluster);
-        Set<String> asked = new HashSet<>(ring.addresses());
-        asked.addAll(known.addresses());
-        NodeAnswers<NodePulse> pulses = NodeAnswers.ask(asked, address -> NodePulse.of(address, link), links.threads());
-        GossipView gossip = GossipView.ofAny(normal(pulses), link);
-        String schemaVersion = commonest(pulses);
+    public List<ObservedNode> observeNodes(Cluster cluster) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        Ring ring = Ring.of(clusterConnections);
+        InventoryNodeIndex inventoryNodes = InventoryNodeIndex.of(cluster);
+        Set<String> addresses = new HashSet<>(ring.addresses());
+        addresses.addAll(inventoryNodes.addresses());
+        NodeResponses<NodeStatusSample> samples = NodeResponses.queryAll(addresses, address -> NodeStatusSample.read(address, clusterConnections), connections.executor());
+        GossipView gossip = GossipView.readFromFirstReachable(listNormalNodes(samples), clusterConnections);
+        String schemaVersion = findMostCommonSchemaVersion(samples);
         // A refused JMX connection may also mean that JMX listens on the node's loopback only.
-        List<String> doubtful = ring.addresses().stream()
-                .filter(address -> pulse(address, pulses).isRefused()
-                        || (pulse(address, pulses).isSilent() && !gossip.isKnown()))
+        List<String> addressesToCheckByCql = ring.addresses().stream()
+                .filter(address -> sampleOf(address, samples).isConnectionRefused()
+                        || (sampleOf(address, samples).isUnreachable() && !gossip.isKnown()))
                 .toList();
-        Set<String> serving = NodeAnswers.ask(
-                        doubtful, address -> new NodeViews(link.cql(address)).now(), links.threads())
-                .given()
+        Set<String> nodesServingCql = NodeResponses.queryAll(
+                        addressesToCheckByCql, address -> new NodeLocalTables(clusterConnections.cqlNode(address)).readClock(), connections.executor())
+                .results()
                 .keySet();
-        Set<String> moving = pulses.given().values().stream()
-                .flatMap(pulse -> pulse.movements().stream())
+        Set<String> nodesInTransition = samples.results().values().stream()
+                .flatMap(sample -> sample.nodesInTransition().stream())
                 .collect(Collectors.toSet());
         List<ObservedNode> nodes = new ArrayList<>();
         for (Peer peer : ring.peers()) {
             String address = peer.address();
             NodeDiagnosis diagnosis = new NodeDiagnosis(
-                    peer, known.name(address), gossip.live().contains(address), moving.contains(address));
-            NodePulse pulse = pulse(address, pulses);
-            boolean servesCql = serving.contains(address);
+                    peer, inventoryNodes.nameOf(address), gossip.liveNodes().contains(address), nodesInTransition.contains(address));
+            NodeStatusSample sample = sampleOf(address, samples);
+            boolean servesCql = nodesServingCql.contains(address);
             nodes.add(
-                    servesCql || (pulse.isSilent() && !gossip.isKnown())
-                            ? diagnosis.observeWithoutJmx(pulse, servesCql)
-                            : diagnosis.observe(pulse, schemaVersion));
+                    servesCql || (sample.isUnreachable() && !gossip.isKnown())
+                            ? diagnosis.diagnoseWithoutJmx(sample, servesCql)
+                            : diagnosis.diagnose(sample, schemaVersion));
         }
-        known.including(moving)
-                .outside(ring)
-                .forEach(place -> nodes.add(place.observe(pulses, moving.contains(place.address()))));
+        inventoryNodes.withAddresses(nodesInTransition)
+                .listOutsideRing(ring)
+                .forEach(inventoryNode -> nodes.add(inventoryNode.observeOutsideRing(samples, nodesInTransition.contains(inventoryNode.address()))));
         return nodes;
     }
 
-    private static NodePulse pulse(String address, NodeAnswers<NodePulse> pulses) {
-        return Optional.ofNullable(pulses.given().get(address))
-                .orElseGet(() -> NodePulse.silent(pulses.silent().getOrDefault(address, "")));
+    private static NodeStatusSample sampleOf(String address, NodeResponses<NodeStatusSample> samples) {
+        return Optional.ofNullable(samples.results().get(address))
+                .orElseGet(() -> NodeStatusSample.unreachable(samples.failures().getOrDefault(address, "")));
     }
 
-    private static List<String> normal(NodeAnswers<NodePulse> pulses) {
-        return pulses.given().entrySet().stream()
+    private static List<String> listNormalNodes(NodeResponses<NodeStatusSample> samples) {
+        return samples.results().entrySet().stream()
                 .filter(entry -> entry.getValue().mode().equals("NORMAL"))
                 .map(Map.Entry::getKey)
                 .sorted()
@@ -93,9 +93,9 @@ public final class CassandraStatusProbe implements StatusProbe {
     }
 
     /** Returns the schema version that most nodes have, or an empty string if none is known. */
-    private static String commonest(NodeAnswers<NodePulse> pulses) {
-        return pulses.given().values().stream()
-                .map(NodePulse::schemaVersion)
+    private static String findMostCommonSchemaVersion(NodeResponses<NodeStatusSample> samples) {
+        return samples.results().values().stream()
+                .map(NodeStatusSample::schemaVersion)
                 .filter(version -> !version.isEmpty())
                 .collect(Collectors.groupingBy(version -> version, Collectors.counting()))
                 .entrySet()

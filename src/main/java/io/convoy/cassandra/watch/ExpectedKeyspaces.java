@@ -30,18 +30,18 @@ final class ExpectedKeyspaces {
 
     private static final String GONE = "gone";
 
-    private final Map<String, Set<String>> allowed = new TreeMap<>();
+    private final Map<String, Set<String>> allowedReplications = new TreeMap<>();
 
-    ExpectedKeyspaces(Position at) {
-        PlanFacts.replications(at.plan().facts()).forEach(this::only);
-        at.completedSteps(SetReplication.class).forEach(set -> only(set.keyspace(), words(set)));
-        Map<String, String> takenBack = new TreeMap<>();
-        at.undoneSteps(SetReplication.class).forEach(set -> takenBack.put(set.keyspace(), words(set)));
-        takenBack.forEach(this::also);
-        at.currentSteps(SetReplication.class).forEach(set -> also(set.keyspace(), words(set)));
-        if (at.startedSteps(ApplyCluster.class).findAny().isPresent()
-                || at.undoneSteps(DeleteCluster.class).findAny().isPresent()) {
-            expectItsOperator(at.plan());
+    ExpectedKeyspaces(Position position) {
+        PlanFacts.extractReplications(position.plan().facts()).forEach(this::allowOnly);
+        position.completedSteps(SetReplication.class).forEach(step -> allowOnly(step.keyspace(), describeReplication(step)));
+        Map<String, String> undoneReplications = new TreeMap<>();
+        position.undoneSteps(SetReplication.class).forEach(step -> undoneReplications.put(step.keyspace(), describeReplication(step)));
+        undoneReplications.forEach(this::allowAlso);
+        position.currentSteps(SetReplication.class).forEach(step -> allowAlso(step.keyspace(), describeReplication(step)));
+        if (position.startedSteps(ApplyCluster.class).findAny().isPresent()
+                || position.undoneSteps(DeleteCluster.class).findAny().isPresent()) {
+            allowOperatorChanges(position.plan());
         }
     }
 
@@ -49,8 +49,8 @@ final class ExpectedKeyspaces {
      * Allows the changes that k8ssandra-operator makes. It sets the same replication as the plan on some keyspaces, but
      * earlier and one datacenter at a time.
      */
-    private void expectItsOperator(ChangePlan plan) {
-        List<String> coming = plan.steps().stream()
+    private void allowOperatorChanges(ChangePlan plan) {
+        List<String> newDatacenters = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .filter(JoinDatacenter.class::isInstance)
                 .map(join -> ((JoinDatacenter) join).datacenter())
@@ -59,35 +59,35 @@ final class ExpectedKeyspaces {
                 .map(PlannedStep::apply)
                 .filter(SetReplication.class::isInstance)
                 .map(SetReplication.class::cast)
-                .filter(set -> Keyspace.isKeptByOperators(set.keyspace()))
-                .forEach(set ->
-                        stages(set.replication(), coming).forEach(stage -> also(set.keyspace(), stage.toString())));
+                .filter(step -> Keyspace.isManagedByK8ssandra(step.keyspace()))
+                .forEach(step ->
+                        listIntermediateReplications(step.replication(), newDatacenters).forEach(stage -> allowAlso(step.keyspace(), stage.toString())));
     }
 
     /**
      * Returns the replication with any subset of the new datacenters missing, because k8ssandra-operator chooses their
      * order.
      */
-    private static Set<Replication> stages(Replication whole, List<String> coming) {
-        Set<Replication> stages = new LinkedHashSet<>(Set.of(whole));
-        if (!coming.containsAll(whole.factors().keySet())) {
-            coming.forEach(datacenter -> List.copyOf(stages).forEach(stage -> stages.add(stage.withoutDatacenter(datacenter))));
+    private static Set<Replication> listIntermediateReplications(Replication finalReplication, List<String> newDatacenters) {
+        Set<Replication> stages = new LinkedHashSet<>(Set.of(finalReplication));
+        if (!newDatacenters.containsAll(finalReplication.factors().keySet())) {
+            newDatacenters.forEach(datacenter -> List.copyOf(stages).forEach(stage -> stages.add(stage.withoutDatacenter(datacenter))));
         }
         return stages;
     }
 
-    List<Difference> differences(Map<String, Replication> found) {
+    List<Difference> findDifferences(Map<String, Replication> actualReplications) {
         List<Difference> differences = new ArrayList<>();
-        allowed.forEach((name, expected) -> {
-            String now = Optional.ofNullable(found.get(name))
+        allowedReplications.forEach((name, expected) -> {
+            String actual = Optional.ofNullable(actualReplications.get(name))
                     .map(Replication::toString)
                     .orElse(GONE);
-            if (!expected.contains(now)) {
-                differences.add(new Difference("keyspace " + name, now, String.join(" or ", expected)));
+            if (!expected.contains(actual)) {
+                differences.add(new Difference("keyspace " + name, actual, String.join(" or ", expected)));
             }
         });
-        new TreeMap<>(found).forEach((name, replication) -> {
-            if (!allowed.containsKey(name) && !name.startsWith("system")) {
+        new TreeMap<>(actualReplications).forEach((name, replication) -> {
+            if (!allowedReplications.containsKey(name) && !name.startsWith("system")) {
                 differences.add(new Difference(
                         "keyspace " + name, "new, with " + replication, "none of this name, so no step moves it"));
             }
@@ -95,15 +95,15 @@ final class ExpectedKeyspaces {
         return differences;
     }
 
-    private void only(String keyspace, String replication) {
-        allowed.put(keyspace, new LinkedHashSet<>(Set.of(replication)));
+    private void allowOnly(String keyspace, String replication) {
+        allowedReplications.put(keyspace, new LinkedHashSet<>(Set.of(replication)));
     }
 
-    private void also(String keyspace, String replication) {
-        allowed.computeIfAbsent(keyspace, ignored -> new LinkedHashSet<>()).add(replication);
+    private void allowAlso(String keyspace, String replication) {
+        allowedReplications.computeIfAbsent(keyspace, ignored -> new LinkedHashSet<>()).add(replication);
     }
 
-    private static String words(SetReplication set) {
-        return set.replication().toString();
+    private static String describeReplication(SetReplication step) {
+        return step.replication().toString();
     }
 }

@@ -36,94 +36,94 @@ final class ExpectedRing {
 
     private static final String GONE = "gone from the ring";
 
-    private final Map<String, String> found;
-    private final Set<String> leaving;
-    private final Set<String> left;
-    private final Set<String> unsettled;
-    private final Map<String, Map<String, Integer>> joined;
+    private final Map<String, String> originalLocations;
+    private final Set<String> leavingDatacenters;
+    private final Set<String> decommissionedNodes;
+    private final Set<String> changingDatacenters;
+    private final Map<String, Map<String, Integer>> joinedRackSizes;
 
-    ExpectedRing(Position at) {
-        found = PlanFacts.nodes(at.plan().facts());
-        leaving = Stream.concat(
-                        at.startedSteps(DecommissionNode.class).map(DecommissionNode::datacenter),
-                        Stream.concat(at.currentSteps(LeaveDatacenter.class), at.undoneSteps(LeaveDatacenter.class))
+    ExpectedRing(Position position) {
+        originalLocations = PlanFacts.extractNodes(position.plan().facts());
+        leavingDatacenters = Stream.concat(
+                        position.startedSteps(DecommissionNode.class).map(DecommissionNode::datacenter),
+                        Stream.concat(position.currentSteps(LeaveDatacenter.class), position.undoneSteps(LeaveDatacenter.class))
                                 .map(LeaveDatacenter::datacenter))
                 .collect(Collectors.toSet());
-        left = at.completedSteps(DecommissionNode.class).map(DecommissionNode::address).collect(Collectors.toSet());
-        joined = at.completedSteps(JoinDatacenter.class)
+        decommissionedNodes = position.completedSteps(DecommissionNode.class).map(DecommissionNode::address).collect(Collectors.toSet());
+        joinedRackSizes = position.completedSteps(JoinDatacenter.class)
                 .collect(Collectors.toMap(JoinDatacenter::datacenter, JoinDatacenter::nodesPerRack, (a, b) -> b));
-        unsettled = Stream.of(
-                        at.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
-                        at.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
+        changingDatacenters = Stream.of(
+                        position.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
+                        position.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
                         // If a Kubernetes operator starts the nodes, an earlier step of the plan ensures that the
                         // datacenter is empty.
-                        at.startedSteps(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
+                        position.startedSteps(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
                         // A node that was stopped before it had fully joined may stay listed for a while.
-                        at.undoneSteps(RetireNodes.class).map(RetireNodes::datacenter))
+                        position.undoneSteps(RetireNodes.class).map(RetireNodes::datacenter))
                 .flatMap(datacenters -> datacenters)
-                .filter(datacenter -> !joined.containsKey(datacenter))
+                .filter(datacenter -> !joinedRackSizes.containsKey(datacenter))
                 .collect(Collectors.toSet());
     }
 
-    List<Difference> differences(List<Peer> peers) {
-        Map<String, Peer> ring =
+    List<Difference> findDifferences(List<Peer> peers) {
+        Map<String, Peer> peersByAddress =
                 peers.stream().collect(Collectors.toMap(Peer::address, Function.identity(), (a, b) -> a));
         List<Difference> differences = new ArrayList<>();
-        new TreeMap<>(found).forEach((address, place) -> {
-            if (!ring.containsKey(address) && !isLeaving(place)) {
-                differences.add(new Difference("node " + address, GONE, "in " + place));
+        new TreeMap<>(originalLocations).forEach((address, location) -> {
+            if (!peersByAddress.containsKey(address) && !isLeaving(location)) {
+                differences.add(new Difference("node " + address, GONE, "in " + location));
             }
         });
-        peers.stream().filter(ExpectedRing::isKnownToItsPeers).forEach(peer -> judge(peer, differences));
-        joined.forEach((datacenter, racks) -> racks.forEach((rack, nodes) -> {
-            if (!leaving.contains(datacenter)) {
-                count(datacenter, rack, nodes, peers, differences);
+        peers.stream().filter(ExpectedRing::hasKnownLocation).forEach(peer -> checkPeer(peer, differences));
+        joinedRackSizes.forEach((datacenter, racks) -> racks.forEach((rack, nodeCount) -> {
+            if (!leavingDatacenters.contains(datacenter)) {
+                checkRackSize(datacenter, rack, nodeCount, peers, differences);
             }
         }));
         return differences;
     }
 
-    private void judge(Peer peer, List<Difference> differences) {
-        String place = place(peer);
-        String known = found.get(peer.address());
-        if (left.contains(peer.address())) {
-            differences.add(new Difference("node " + peer.address(), "in the ring, in " + place, "that it has left"));
-        } else if (known == null && !mayCome(peer)) {
-            differences.add(new Difference("node " + peer.address(), "new in " + place, "no such node"));
-        } else if (known != null && !known.equals(place)) {
-            differences.add(new Difference("node " + peer.address(), "in " + place, "in " + known));
+    private void checkPeer(Peer peer, List<Difference> differences) {
+        String location = locationOf(peer);
+        String originalLocation = originalLocations.get(peer.address());
+        if (decommissionedNodes.contains(peer.address())) {
+            differences.add(new Difference("node " + peer.address(), "in the ring, in " + location, "that it has left"));
+        } else if (originalLocation == null && !isExpectedNewNode(peer)) {
+            differences.add(new Difference("node " + peer.address(), "new in " + location, "no such node"));
+        } else if (originalLocation != null && !originalLocation.equals(location)) {
+            differences.add(new Difference("node " + peer.address(), "in " + location, "in " + originalLocation));
         }
     }
 
-    private boolean mayCome(Peer peer) {
-        Map<String, Integer> racks = joined.getOrDefault(peer.datacenter(), Map.of());
-        return unsettled.contains(peer.datacenter()) || racks.containsKey(peer.rack());
+    private boolean isExpectedNewNode(Peer peer) {
+        Map<String, Integer> racks = joinedRackSizes.getOrDefault(peer.datacenter(), Map.of());
+        return changingDatacenters.contains(peer.datacenter()) || racks.containsKey(peer.rack());
     }
 
-    private static void count(
-            String datacenter, String rack, int planned, List<Peer> peers, List<Difference> differences) {
+    private static void checkRackSize(
+            String datacenter, String rack, int plannedCount, List<Peer> peers, List<Difference> differences) {
         List<String> members = peers.stream()
                 .filter(peer ->
                         peer.datacenter().equals(datacenter) && peer.rack().equals(rack))
                 .map(Peer::address)
                 .sorted()
                 .toList();
-        if (members.size() != planned) {
+        if (members.size() != plannedCount) {
             differences.add(new Difference(
-                    "rack " + rack + " of " + datacenter, "made of nodes " + members, Plurals.format(planned, "node")));
+                    "rack " + rack + " of " + datacenter, "made of nodes " + members, Plurals.format(plannedCount, "node")));
         }
     }
 
-    private boolean isLeaving(String place) {
-        return leaving.contains(place.split(" ", 2)[0]);
+    private boolean isLeaving(String location) {
+        return leavingDatacenters.contains(location.split(" ", 2)[0]);
     }
 
     // A joining node is listed before its datacenter and rack are known.
-    private static boolean isKnownToItsPeers(Peer peer) {
+    private static boolean hasKnownLocation(Peer peer) {
         return !peer.datacenter().equals("unknown") && !peer.rack().equals("unknown");
     }
 
-    private static String place(Peer peer) {
+    private static String locationOf(Peer peer) {
         return peer.datacenter() + " " + peer.rack();
     }
 }

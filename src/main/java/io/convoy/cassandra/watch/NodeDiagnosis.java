@@ -1,7 +1,7 @@
 package io.convoy.cassandra.watch;
 
 import io.convoy.cassandra.link.StreamPlan;
-import io.convoy.cassandra.ring.NodePulse;
+import io.convoy.cassandra.ring.NodeStatusSample;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
@@ -21,16 +21,16 @@ import java.util.OptionalLong;
  */
 record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
 
-    ObservedNode observe(NodePulse pulse, String commonSchemaVersion) {
-        NodeLifecycle lifecycle = lifecycle(pulse);
-        String reason = reason(lifecycle, pulse, commonSchemaVersion);
+    ObservedNode diagnose(NodeStatusSample sample, String commonSchemaVersion) {
+        NodeLifecycle lifecycle = determineLifecycle(sample);
+        String reason = describeUnavailability(lifecycle, sample, commonSchemaVersion);
         return new ObservedNode(
                 name,
                 peer.address(),
                 peer.datacenter(),
                 peer.rack(),
                 lifecycle,
-                operation(pulse),
+                findMainOperation(sample),
                 reason.isEmpty(),
                 reason);
     }
@@ -39,8 +39,8 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
      * Reports a node whose JMX fails as unreachable instead of stopped. This applies if it still serves CQL, or if no
      * peer can be asked about it.
      */
-    ObservedNode observeWithoutJmx(NodePulse pulse, boolean servesCql) {
-        String reason = (servesCql ? "answers CQL, but not JMX: " : "answers neither CQL nor JMX: ") + pulse.silence();
+    ObservedNode diagnoseWithoutJmx(NodeStatusSample sample, boolean servesCql) {
+        String reason = (servesCql ? "answers CQL, but not JMX: " : "answers neither CQL nor JMX: ") + sample.jmxFailure();
         return new ObservedNode(
                 name,
                 peer.address(),
@@ -52,12 +52,12 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
                 reason);
     }
 
-    private NodeLifecycle lifecycle(NodePulse pulse) {
-        if (pulse.isSilent()) {
-            return pulse.isRefused() ? NodeLifecycle.STOPPED : NodeLifecycle.UNREACHABLE;
+    private NodeLifecycle determineLifecycle(NodeStatusSample sample) {
+        if (sample.isUnreachable()) {
+            return sample.isConnectionRefused() ? NodeLifecycle.STOPPED : NodeLifecycle.UNREACHABLE;
         }
-        return switch (pulse.mode()) {
-            case "NORMAL" -> normal(pulse);
+        return switch (sample.mode()) {
+            case "NORMAL" -> lifecycleInNormalMode(sample);
             case "STARTING", "JOINING" -> NodeLifecycle.JOINING;
             case "LEAVING" -> NodeLifecycle.LEAVING;
             case "DRAINING", "DRAINED" -> NodeLifecycle.DRAINING;
@@ -67,46 +67,46 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
         };
     }
 
-    private NodeLifecycle normal(NodePulse pulse) {
+    private NodeLifecycle lifecycleInNormalMode(NodeStatusSample sample) {
         if (!live) {
             return NodeLifecycle.UNREACHABLE;
         }
-        return pulse.streams().stream().anyMatch(StreamPlan::isRebuild) ? NodeLifecycle.REBUILDING : NodeLifecycle.RUNNING;
+        return sample.streams().stream().anyMatch(StreamPlan::isRebuild) ? NodeLifecycle.REBUILDING : NodeLifecycle.RUNNING;
     }
 
-    private String reason(NodeLifecycle lifecycle, NodePulse pulse, String commonSchemaVersion) {
+    private String describeUnavailability(NodeLifecycle lifecycle, NodeStatusSample sample, String commonSchemaVersion) {
         if (lifecycle == NodeLifecycle.REBUILDING) {
             return "is being rebuilt: its data is incomplete until that ends";
         }
         if (lifecycle != NodeLifecycle.RUNNING) {
-            return pulse.isSilent() ? silence() : "is " + pulse.mode() + (live ? "" : " and its peers see it DOWN");
+            return sample.isUnreachable() ? describeJmxFailure() : "is " + sample.mode() + (live ? "" : " and its peers see it DOWN");
         }
-        if (!pulse.schemaVersion().equals(commonSchemaVersion)) {
-            return "holds schema version " + pulse.schemaVersion() + ", most other nodes hold " + commonSchemaVersion;
+        if (!sample.schemaVersion().equals(commonSchemaVersion)) {
+            return "holds schema version " + sample.schemaVersion() + ", most other nodes hold " + commonSchemaVersion;
         }
-        return pulse.streams().stream()
+        return sample.streams().stream()
                 .findFirst()
-                .map(NodeDiagnosis::words)
-                .or(() -> pulse.streamsFailure().map(why -> "may be streaming; its streams cannot be read: " + why))
+                .map(NodeDiagnosis::describeStream)
+                .or(() -> sample.streamsFailure().map(failure -> "may be streaming; its streams cannot be read: " + failure))
                 .orElse(isMoving ? "its peers see it joining, leaving or moving" : "");
     }
 
-    private String silence() {
+    private String describeJmxFailure() {
         return live
                 ? "its peers see it UP, but its JMX does not answer"
                 : "its peers see it DOWN, and it does not answer";
     }
 
-    private static String words(StreamPlan stream) {
+    private static String describeStream(StreamPlan stream) {
         return "streams for " + stream.operation().toLowerCase(Locale.ROOT) + " with "
                 + String.join(", ", stream.peers());
     }
 
     /** Returns the node's most relevant stream: preferably one that it initiated, and among those the largest. */
-    private static Optional<Operation> operation(NodePulse pulse) {
-        List<StreamPlan> streams = pulse.streams();
+    private static Optional<Operation> findMainOperation(NodeStatusSample sample) {
+        List<StreamPlan> streams = sample.streams();
         return streams.stream()
-                .max(Comparator.comparing((StreamPlan stream) -> !stream.follower())
+                .max(Comparator.comparing((StreamPlan stream) -> !stream.isFollower())
                         .thenComparing(stream -> stream.bytes().total()))
                 .map(stream -> new Operation(
                         stream.operation().toLowerCase(Locale.ROOT),

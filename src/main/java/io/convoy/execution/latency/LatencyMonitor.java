@@ -74,9 +74,9 @@ class LatencyMonitor {
     private Optional<ClientLatency> readLatency(Cluster cluster) {
         try {
             return probes.stream()
-                    .filter(probe -> probe.probes(cluster))
+                    .filter(probe -> probe.supportsCluster(cluster))
                     .findFirst()
-                    .flatMap(probe -> probe.latency(cluster));
+                    .flatMap(probe -> probe.readLatency(cluster));
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy cannot read the client latency of cluster %s", cluster.name());
             return Optional.empty();

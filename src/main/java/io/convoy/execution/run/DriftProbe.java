@@ -8,12 +8,12 @@ import java.util.List;
 public interface DriftProbe {
 
     /** Returns whether this probe can derive the expected cluster state from the plan. */
-    boolean watches(ChangePlan plan);
+    boolean supportsPlan(ChangePlan plan);
 
     /**
      * Returns the differences between the cluster and the state that the completed steps should have produced. Possible
      * effects of the current step and nodes that are down do not count. Throws an exception if the cluster cannot be
      * read.
      */
-    List<Difference> differences(Cluster cluster, Position position);
+    List<Difference> findDrift(Cluster cluster, Position position);
 }

@@ -6,11 +6,11 @@ import java.util.Optional;
 /** Reads the client latency of a cluster. */
 public interface LatencyProbe {
 
-    boolean probes(Cluster cluster);
+    boolean supportsCluster(Cluster cluster);
 
     /**
      * Returns the client latency, or empty if there is no client traffic. Throws an exception if the cluster cannot be
      * read.
      */
-    Optional<ClientLatency> latency(Cluster cluster);
+    Optional<ClientLatency> readLatency(Cluster cluster);
 }

@@ -65,13 +65,13 @@ class DriftDetector implements DriftChecker {
 
     private static List<Difference> findDrift(List<DriftProbe> probes, Cluster cluster, WatchedRun watchedRun) {
         return probes.stream()
-                .flatMap(probe -> probe.differences(cluster, watchedRun.position()).stream())
+                .flatMap(probe -> probe.findDrift(cluster, watchedRun.position()).stream())
                 .toList();
     }
 
     private List<DriftProbe> probesFor(WatchedRun watchedRun) {
         return probes.stream()
-                .filter(probe -> probe.watches(watchedRun.position().plan()))
+                .filter(probe -> probe.supportsPlan(watchedRun.position().plan()))
                 .toList();
     }
 

@@ -28,17 +28,17 @@ class GuardrailManager {
     }
 
     boolean canGuard(Cluster cluster) {
-        return guards.stream().anyMatch(guard -> guard.guards(cluster));
+        return guards.stream().anyMatch(guard -> guard.supportsCluster(cluster));
     }
 
     List<NodeGuardrails> readGuardrails(Cluster cluster) {
-        return requireGuard(cluster).look(cluster);
+        return requireGuard(cluster).readGuardrails(cluster);
     }
 
     /** Stores the original settings of every reachable node, and only then makes the nodes refuse drops. */
     List<NodeGuardrails> enforceFreeze(Cluster cluster, RunId run) {
         SchemaGuard guard = requireGuard(cluster);
-        List<GuardrailSetting> currentSettings = guard.look(cluster).stream()
+        List<GuardrailSetting> currentSettings = guard.readGuardrails(cluster).stream()
                 .flatMap(node -> node.settings().stream())
                 .toList();
         originals.saveIfAbsent(cluster.name(), run, currentSettings);
@@ -53,7 +53,7 @@ class GuardrailManager {
 
     private GuardrailRestoreResult restoreOriginals(Cluster cluster, List<GuardrailSetting> storedOriginals) {
         SchemaGuard guard = requireGuard(cluster);
-        List<GuardrailSetting> targetSettings = GuardrailRestorePlanner.settingsToRestore(storedOriginals, guard.look(cluster));
+        List<GuardrailSetting> targetSettings = GuardrailRestorePlanner.settingsToRestore(storedOriginals, guard.readGuardrails(cluster));
         return GuardrailRestoreResult.of(targetSettings, guard.restore(cluster, targetSettings));
     }
 
@@ -64,19 +64,19 @@ class GuardrailManager {
     GuardrailRestoreResult restoreLeftoverNodes(Cluster cluster) {
         SchemaGuard guard = requireGuard(cluster);
         List<GuardrailSetting> storedOriginals = originals.listByCluster(cluster.name());
-        List<String> stillFrozenNodes = guard.look(cluster).stream()
+        List<String> stillFrozenNodes = guard.readGuardrails(cluster).stream()
                 .filter(NodeGuardrails::enforced)
                 .map(NodeGuardrails::node)
                 .toList();
         List<GuardrailSetting> targetSettings = storedOriginals.stream()
                 .filter(setting -> stillFrozenNodes.contains(setting.node()))
                 .toList();
-        return GuardrailRestoreResult.of(targetSettings, targetSettings.isEmpty() ? guard.look(cluster) : guard.restore(cluster, targetSettings));
+        return GuardrailRestoreResult.of(targetSettings, targetSettings.isEmpty() ? guard.readGuardrails(cluster) : guard.restore(cluster, targetSettings));
     }
 
     private SchemaGuard requireGuard(Cluster cluster) {
         return guards.stream()
-                .filter(guard -> guard.guards(cluster))
+                .filter(guard -> guard.supportsCluster(cluster))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("This Convoy cannot refuse drops on " + cluster.name()
                         + ", a " + cluster.kind().word() + " cluster"));

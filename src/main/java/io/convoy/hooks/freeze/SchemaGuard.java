@@ -10,7 +10,7 @@ import java.util.List;
 public interface SchemaGuard {
 
     /** Returns whether this guard can freeze clusters of this kind. */
-    boolean guards(Cluster cluster);
+    boolean supportsCluster(Cluster cluster);
 
     /** Makes every reachable node in every datacenter refuse drops. */
     List<NodeGuardrails> enforce(Cluster cluster);
@@ -19,5 +19,5 @@ public interface SchemaGuard {
     List<NodeGuardrails> restore(Cluster cluster, List<NodeGuardrails.GuardrailSetting> originals);
 
     /** Returns the current guardrails of every node, without changing them. */
-    List<NodeGuardrails> look(Cluster cluster);
+    List<NodeGuardrails> readGuardrails(Cluster cluster);
 }

@@ -16,10 +16,10 @@ public interface ClusterDiscovery {
      * @param access one contact point and the login settings, which are copied into the result
      * @throws io.convoy.base.Refusal if the cluster is unreachable or rejects the login
      */
-    Cluster discover(Access access);
+    Cluster discoverCluster(Access access);
 
     /** Returns the obstacles to migrating a newly discovered cluster, each in complete sentences. */
-    default List<String> warnings(Cluster cluster) {
+    default List<String> findWarnings(Cluster cluster) {
         return List.of();
     }
 }

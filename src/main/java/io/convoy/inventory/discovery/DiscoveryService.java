@@ -64,7 +64,7 @@ public class DiscoveryService {
         return clusterDiscoveries.stream()
                 .filter(discovery -> address.startsWith(discovery.scheme() + SEPARATOR))
                 .flatMap(discovery ->
-                        fleet.clusters().stream().flatMap(cluster -> discovery.warnings(cluster).stream()))
+                        fleet.clusters().stream().flatMap(cluster -> discovery.findWarnings(cluster).stream()))
                 .toList();
     }
 
@@ -91,7 +91,7 @@ public class DiscoveryService {
                 .ifPresent(objection -> {
                     throw Refusal.invalidAt("/address", objection);
                 });
-        Cluster cluster = discovery.discover(access);
+        Cluster cluster = discovery.discoverCluster(access);
         return new Fleet(cluster.name().value(), List.of(cluster));
     }
 

@@ -54,12 +54,12 @@ public final class BrokerMembership implements NodeMembershipCheck {
     }
 
     @Override
-    public boolean knows(String software) {
+    public boolean supportsSoftware(String software) {
         return software.equals(SharedClusterPlan.SOFTWARE);
     }
 
     @Override
-    public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+    public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         if (isGivenUp(context, step)) {
             return Optional.empty();
         }

@@ -28,12 +28,12 @@ public final class KafkaChangeProbe implements DriftProbe {
     }
 
     @Override
-    public boolean watches(ChangePlan plan) {
+    public boolean supportsPlan(ChangePlan plan) {
         return plan.strategy().equals(SharedClusterPlan.STRATEGY) && KafkaFacts.haveSeenTheCluster(plan.facts());
     }
 
     @Override
-    public List<Difference> differences(Cluster cluster, Position at) {
+    public List<Difference> findDrift(Cluster cluster, Position at) {
         LiveCluster live = links.to(cluster);
         KafkaView view = live.look();
         ExpectedBrokers brokers = new ExpectedBrokers(at);

@@ -33,12 +33,12 @@ final class KafkaStatusProbe implements StatusProbe {
     }
 
     @Override
-    public boolean probes(Cluster cluster) {
+    public boolean supports(Cluster cluster) {
         return cluster.kind() == ClusterKind.KAFKA;
     }
 
     @Override
-    public List<ObservedNode> probe(Cluster cluster) {
+    public List<ObservedNode> observeNodes(Cluster cluster) {
         boolean isOneCluster = cluster.target()
                 .map(MigrationTarget::strategy)
                 .map(SharedClusterPlan.STRATEGY::equals)

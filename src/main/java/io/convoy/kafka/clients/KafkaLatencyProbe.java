@@ -30,7 +30,7 @@ final class KafkaLatencyProbe implements LatencyProbe {
     }
 
     @Override
-    public boolean probes(Cluster cluster) {
+    public boolean supportsCluster(Cluster cluster) {
         return cluster.kind() == ClusterKind.KAFKA && jmx(cluster).isPresent();
     }
 
@@ -39,7 +39,7 @@ final class KafkaLatencyProbe implements LatencyProbe {
     }
 
     @Override
-    public Optional<ClientLatency> latency(Cluster cluster) {
+    public Optional<ClientLatency> readLatency(Cluster cluster) {
         LiveClients live = links.to(cluster).through(LiveClients::new);
         return jmx(cluster)
                 .flatMap(jmx -> ClientLatency.aggregate(live.brokers().values().parallelStream()

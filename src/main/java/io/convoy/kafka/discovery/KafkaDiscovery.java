@@ -26,7 +26,7 @@ final class KafkaDiscovery implements ClusterDiscovery {
     }
 
     @Override
-    public Cluster discover(Access way) {
+    public Cluster discoverCluster(Access way) {
         try {
             return connections.once(KafkaConnection.to(way), live -> read(live, way));
         } catch (UnreachableKafkaException e) {

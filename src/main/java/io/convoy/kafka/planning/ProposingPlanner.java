@@ -29,7 +29,7 @@ final class ProposingPlanner implements Planner {
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster) {
+    public ChangePlan createPlan(String fleet, Cluster cluster) {
         KafkaSnapshot seen = survey.look(cluster);
         StrategyChoice choice = seen.choice();
         SnapshotPlanner planner = chosen(choice);
@@ -37,7 +37,7 @@ final class ProposingPlanner implements Planner {
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster) {
+    public List<Fact> readFacts(Cluster cluster) {
         KafkaSnapshot seen = survey.look(cluster);
         StrategyChoice choice = seen.choice();
         SnapshotPlanner planner = chosen(choice);
@@ -46,7 +46,7 @@ final class ProposingPlanner implements Planner {
     }
 
     @Override
-    public Optional<List<String>> clients(Cluster cluster) {
+    public Optional<List<String>> describeClients(Cluster cluster) {
         return survey.describeClients(cluster);
     }
 

@@ -22,18 +22,18 @@ interface SnapshotPlanner extends Planner {
     List<Fact> facts(KafkaSnapshot seen);
 
     @Override
-    default ChangePlan plan(String fleet, Cluster cluster) {
+    default ChangePlan createPlan(String fleet, Cluster cluster) {
         KafkaSnapshot seen = survey().look(cluster);
         return seen.advised(plan(fleet, seen));
     }
 
     @Override
-    default List<Fact> facts(Cluster cluster) {
+    default List<Fact> readFacts(Cluster cluster) {
         return facts(survey().glance(cluster));
     }
 
     @Override
-    default Optional<List<String>> clients(Cluster cluster) {
+    default Optional<List<String>> describeClients(Cluster cluster) {
         return survey().describeClients(cluster);
     }
 }

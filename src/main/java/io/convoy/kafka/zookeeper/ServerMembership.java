@@ -26,12 +26,12 @@ final class ServerMembership implements NodeMembershipCheck {
     private static final Duration LOOK_LATER = Duration.ofSeconds(10);
 
     @Override
-    public boolean knows(String software) {
+    public boolean supportsSoftware(String software) {
         return software.equals(MetadataServers.SOFTWARE);
     }
 
     @Override
-    public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+    public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         List<Endpoint> staying = staying(context.cluster(), hosts(step.nodes()));
         try (MetadataTree tree = MetadataTree.of(staying)) {
             return voting(tree.config(), nodes)

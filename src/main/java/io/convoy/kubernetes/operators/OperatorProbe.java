@@ -30,12 +30,12 @@ final class OperatorProbe implements DriftProbe {
     }
 
     @Override
-    public boolean watches(ChangePlan plan) {
+    public boolean supportsPlan(ChangePlan plan) {
         return plan.steps().stream().anyMatch(step -> step.apply() instanceof PauseOperators);
     }
 
     @Override
-    public List<Difference> differences(Cluster cluster, Position at) {
+    public List<Difference> findDrift(Cluster cluster, Position at) {
         if (at.startedSteps(ResumeOperators.class).findAny().isPresent()) {
             return List.of();
         }

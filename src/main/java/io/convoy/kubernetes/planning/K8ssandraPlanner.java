@@ -44,18 +44,18 @@ final class K8ssandraPlanner implements Planner {
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster) {
-        return datacenters.plan(fleet, cluster, look(cluster));
+    public ChangePlan createPlan(String fleet, Cluster cluster) {
+        return datacenters.createPlan(fleet, cluster, look(cluster));
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster) {
-        return datacenters.facts(cluster, look(cluster));
+    public List<Fact> readFacts(Cluster cluster) {
+        return datacenters.readFacts(cluster, look(cluster));
     }
 
     @Override
-    public Optional<List<String>> clients(Cluster cluster) {
-        return datacenters.clients(cluster);
+    public Optional<List<String>> describeClients(Cluster cluster) {
+        return datacenters.describeClients(cluster);
     }
 
     private PlatformPhases look(Cluster cluster) {

@@ -13,11 +13,11 @@ import java.util.Optional;
 public interface DatacenterPlanner {
 
     /** Plans like {@link Planner#createPlan}, but uses the platform's steps to start and stop nodes. */
-    ChangePlan plan(String fleet, Cluster cluster, PlatformPhases platform);
+    ChangePlan createPlan(String fleet, Cluster cluster, PlatformPhases platform);
 
     /** Returns the current facts like {@link Planner#readFacts}, including the platform's. */
-    List<Fact> facts(Cluster cluster, PlatformPhases platform);
+    List<Fact> readFacts(Cluster cluster, PlatformPhases platform);
 
     /** Describes the cluster's current clients like {@link Planner#describeClients}. */
-    Optional<List<String>> clients(Cluster cluster);
+    Optional<List<String>> describeClients(Cluster cluster);
 }

@@ -65,7 +65,7 @@ public class PlanService {
     @Transactional(TxType.NOT_SUPPORTED)
     public PlanningResult createPlan(ClusterName name, Actor actor) {
         StoredCluster stored = inventory.get(name);
-        ChangePlan plan = planners.requirePlannerFor(stored.cluster()).plan(stored.fleet(), stored.cluster());
+        ChangePlan plan = planners.requirePlannerFor(stored.cluster()).createPlan(stored.fleet(), stored.cluster());
         List<Finding> extraFindings = checks.stream()
                 .flatMap(check -> check.check(stored.cluster(), plan).stream())
                 .toList();
@@ -80,7 +80,7 @@ public class PlanService {
     public Optional<List<String>> describeClients(Cluster cluster) {
         return cluster.target().isEmpty()
                 ? Optional.empty()
-                : planners.requirePlannerFor(cluster).clients(cluster);
+                : planners.requirePlannerFor(cluster).describeClients(cluster);
     }
 
     /**
@@ -187,7 +187,7 @@ public class PlanService {
     private StalenessVerdict checkStaleness(PlanRevision revision) {
         Cluster cluster = inventory.get(revision.cluster()).cluster();
         List<Fact> currentFacts = Stream.concat(
-                        planners.requirePlannerFor(cluster).facts(cluster).stream(), ProvisioningFacts.of(cluster).stream())
+                        planners.requirePlannerFor(cluster).readFacts(cluster).stream(), ProvisioningFacts.of(cluster).stream())
                 .toList();
         return StalenessVerdict.of(revision.plan().facts(), currentFacts);
     }

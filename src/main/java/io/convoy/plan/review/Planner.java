@@ -16,13 +16,13 @@ public interface Planner {
      * Inspects the cluster and plans its migration. If the cluster is unreachable, the plan is based on the inventory
      * alone and has a {@link io.convoy.plan.model.Finding.Severity#BLOCKER} that says so.
      */
-    ChangePlan plan(String fleet, Cluster cluster);
+    ChangePlan createPlan(String fleet, Cluster cluster);
 
     /** Returns the facts that a plan of this strategy would rely on if it were made now. */
-    List<Fact> facts(Cluster cluster);
+    List<Fact> readFacts(Cluster cluster);
 
     /** Describes the cluster's current clients, one line each, or returns empty if they cannot be determined. */
-    default Optional<List<String>> clients(Cluster cluster) {
+    default Optional<List<String>> describeClients(Cluster cluster) {
         return Optional.empty();
     }
 }

@@ -34,7 +34,7 @@ final class PretendPlanner implements Planner {
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster) {
+    public ChangePlan createPlan(String fleet, Cluster cluster) {
         Optional<Duration> duration = parseDuration(cluster);
         Duration totalDuration = duration.orElse(DEFAULT_DURATION);
         List<StepDraft> drafts = new ArrayList<>(List.of(
@@ -49,13 +49,13 @@ final class PretendPlanner implements Planner {
                 strategy(),
                 "Nothing is moved: each step waits for its duration and changes nothing.",
                 duration.isPresent() ? List.of(pretendNote()) : List.of(pretendNote(), invalidDurationFinding(cluster)),
-                facts(cluster),
+                readFacts(cluster),
                 StepDraft.assignIds(drafts));
         return plan.withOverview(Overview.of(cluster, Map.of(), Map.of()));
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster) {
+    public List<Fact> readFacts(Cluster cluster) {
         return List.of();
     }
 

@@ -49,7 +49,7 @@ class JumpCommandTest {
 
         assertThatThrownBy(() -> ask(ssh, 7199))
                 .hasMessageEndingWith("Connection timed out")
-                .satisfies(thrown -> assertThat(FailedLayer.of(thrown)).isEmpty());
+                .satisfies(thrown -> assertThat(ConnectionDiagnosis.findByCause(thrown)).isEmpty());
     }
 
     @Test
@@ -58,7 +58,7 @@ class JumpCommandTest {
         JumpCommand deaf = new JumpCommand("deaf", List.of("sleep", "600"));
 
         assertThatThrownBy(() -> ask(silent, 7199)).isInstanceOf(IOException.class);
-        try (var socket = deaf.to("orders", "10.0.0.7").open(7199)) {
+        try (var socket = deaf.createTunnel("orders", "10.0.0.7").open(7199)) {
             socket.setSoTimeout(200);
             assertThatThrownBy(() -> socket.getInputStream().read()).hasMessageContaining("'deaf' for 200 ms");
         }
@@ -69,11 +69,11 @@ class JumpCommandTest {
         JumpCommand wrapped = new JumpCommand("wrapped", List.of("bash", "-c", "sleep 20; true"));
         JumpCommand leaving = new JumpCommand("leaving", List.of("bash", "-c", "sleep 20 >/dev/null & echo Gone >&2"));
 
-        try (var socket = wrapped.to("orders", "10.0.0.7").open(7199)) {
+        try (var socket = wrapped.createTunnel("orders", "10.0.0.7").open(7199)) {
             socket.setSoTimeout(200);
             assertThat(read(socket)).contains("'wrapped' for 200 ms");
         }
-        try (var socket = leaving.to("orders", "10.0.0.7").open(7199)) {
+        try (var socket = leaving.createTunnel("orders", "10.0.0.7").open(7199)) {
             assertThat(read(socket)).isEqualTo("The command 'leaving' ended: Gone");
         }
     }
@@ -91,7 +91,7 @@ class JumpCommandTest {
     @Test
     void aTemplateSaysWhereThePortStands() {
         assertThat(JumpCommand.parse("ssh", "ssh -W 127.0.0.1:{port}  {address}")
-                        .words())
+                        .arguments())
                 .containsExactly("ssh", "-W", "127.0.0.1:{port}", "{address}");
         assertThatThrownBy(() -> JumpCommand.parse("ssh", "ssh -W 127.0.0.1:7199 {address}"))
                 .hasMessageContaining("{port}");
@@ -100,7 +100,7 @@ class JumpCommandTest {
     private static Object ask(JumpCommand command, int port) throws IOException, JMException {
         return UntrustedJmx.callFiltered(() -> {
             try (JMXConnector connector =
-                    UntrustedJmx.connect("10.0.0.7", command.to("orders", "10.0.0.7"), port, Optional.empty())) {
+                    UntrustedJmx.connect("10.0.0.7", command.createTunnel("orders", "10.0.0.7"), port, Optional.empty())) {
                 return connector.getMBeanServerConnection().getAttribute(new ObjectName(BEAN), "Value");
             }
         });

@@ -3,7 +3,7 @@ package io.convoy.cassandra.clients;
 import io.convoy.base.StepId;
 import io.convoy.cassandra.model.ClientName;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.planning.AddDatacenterPlan;
+import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.notes.StepObjection;
@@ -41,8 +41,8 @@ final class FakeClients implements ClientSampler {
     static final String GOCQL = "github.com/apache/cassandra-gocql-driver v1.7.0";
     static final String JAVA = "Apache Cassandra Java Driver 4.19.3";
 
-    private static final ChangePlan PLAN = new AddDatacenterPlan(TestClusters.POLICY)
-            .of("lab", TestClusters.orders(), Optional.of(TestClusters.ring()));
+    private static final ChangePlan PLAN = new AddDatacenterPlanBuilder(TestClusters.POLICY)
+            .buildPlan("lab", TestClusters.orders(), Optional.of(TestClusters.ring()));
 
     final FakeNode oldNode = new FakeNode();
     final FakeNode newNode = new FakeNode();
@@ -96,7 +96,7 @@ final class FakeClients implements ClientSampler {
     }
 
     @Override
-    public ClientSample sample(Cluster cluster, String datacenter, Instant taken) {
+    public ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant taken) {
         FakeNode node = datacenter.equals(OLD) ? oldNode : newNode;
         if (node.failure.isPresent()) {
             return new ClientSample(

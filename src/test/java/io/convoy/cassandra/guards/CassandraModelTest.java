@@ -4,10 +4,10 @@ import static io.convoy.cassandra.model.TestClusters.keyspace;
 import static io.convoy.cassandra.model.TestClusters.perDatacenter;
 
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.RingMaker;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.planning.AddDatacenterPlan;
+import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.execution.guard.ModelRun;
 import io.convoy.execution.guard.ModelWorld;
@@ -76,14 +76,14 @@ class CassandraModelTest {
         return worlds(TestClusters.orders(), TestClusters.ring(membersWith(BYSTANDER), KEYSPACES));
     }
 
-    private static List<Member> membersWith(String datacenter) {
+    private static List<RingMember> membersWith(String datacenter) {
         return Stream.concat(
                         TestClusters.members("dc_old", 1, 3).stream(), TestClusters.members(datacenter, 3, 2).stream())
                 .toList();
     }
 
     private static Function<Random, ModelWorld> worlds(Cluster cluster, Topology ring) {
-        ChangePlan plan = new AddDatacenterPlan(TestClusters.POLICY).of("acme", cluster, Optional.of(ring));
+        ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("acme", cluster, Optional.of(ring));
         return random -> new CassandraWorld(cluster, ring, plan);
     }
 }

@@ -121,11 +121,11 @@ final class CassandraWorld implements ModelWorld {
     @Override
     public Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
         if (step instanceof VerifyDatacenter comparison) {
-            return ring.compare(comparison, context);
+            return ring.pollComparison(comparison, context);
         } else if (step instanceof RepairKeyspace repair) {
-            return ring.repair(repair, context);
+            return ring.pollRepair(repair, context);
         } else if (step instanceof SetReplication change) {
-            boolean movesReplicas = PlanQueries.find(plan, RepairKeyspace.class)
+            boolean movesReplicas = PlanQueries.findSteps(plan, RepairKeyspace.class)
                     .anyMatch(repair -> repair.keyspace().equals(change.keyspace()));
             ring.alter(change.keyspace(), change.replication(), movesReplicas);
         } else if (step instanceof JoinDatacenter join) {
@@ -223,7 +223,7 @@ final class CassandraWorld implements ModelWorld {
     /** Simulates another team that adds replicas in a datacenter that the plan does not touch, and writes there. */
     private String extendReplication(String keyspace, Node node) {
         String datacenter = node.peer.datacenter();
-        if (PlanQueries.find(plan, VerifyDatacenter.class).anyMatch(step -> List.of(step.source(), step.datacenter())
+        if (PlanQueries.findSteps(plan, VerifyDatacenter.class).anyMatch(step -> List.of(step.source(), step.datacenter())
                         .contains(datacenter))
                 || !ring.replication(keyspace).isPerDatacenter()) {
             return "none";
@@ -239,7 +239,7 @@ final class CassandraWorld implements ModelWorld {
      */
     private String writeLate(String keyspace, Node node, String usualFate) {
         String datacenter = node.peer.datacenter();
-        boolean isEmptyYet = PlanQueries.findFrom(plan, ring.furthestStep, VerifyDatacenter.class)
+        boolean isEmptyYet = PlanQueries.findStepsFrom(plan, ring.furthestStep, VerifyDatacenter.class)
                 .anyMatch(step -> step.again().isEmpty() && step.datacenter().equals(datacenter));
         boolean isSimple = !ring.replication(keyspace).isPerDatacenter();
         if (isEmptyYet || (!isSimple && ring.replication(keyspace).replicasIn(datacenter) == 0)) {

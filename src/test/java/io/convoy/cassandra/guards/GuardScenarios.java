@@ -9,11 +9,11 @@ import io.convoy.base.StepId;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.marks.HeldMarks;
-import io.convoy.cassandra.marks.Marks;
-import io.convoy.cassandra.marks.NodeCounts;
+import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.NodeHintCounts;
 import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.preflight.MoveRig;
-import io.convoy.cassandra.ring.Schema;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.execution.guard.DeletionGuard;
@@ -52,7 +52,7 @@ public final class GuardScenarios {
     private static final String OLD = "dc_old";
     private static final String NEW = "dc_new";
     private static final Replication BOTH = Replication.perDatacenter(Map.of(OLD, 1, NEW, 1));
-    private static final String REPLICATED = " WITH replication = " + Cql.map(BOTH);
+    private static final String REPLICATED = " WITH replication = " + Cql.formatReplication(BOTH);
 
     private final MoveRig rig;
     private final LabCluster source;
@@ -65,7 +65,7 @@ public final class GuardScenarios {
     private final DeletionGuard[] guards;
 
     public GuardScenarios(MoveRig rig, LabCluster source, LabCluster target, StepHandler<SetReplication, ?> alter) {
-        Marks marks = new HeldMarks();
+        ComparisonBaselines marks = new HeldMarks();
         this.rig = rig;
         this.source = source;
         this.oldNode = source.addresses().get(0);
@@ -76,7 +76,7 @@ public final class GuardScenarios {
                 new StepDriver.Patience(Duration.ofMinutes(3), Duration.ofMillis(300)),
                 UnreachableException.class::isInstance);
         this.comparisons = new VerifyDatacenterHandler(rig.links(), marks);
-        ClusterProofs proofs = new LiveClusterProofs(
+        GuardClusterAccess proofs = new LiveGuardClusterAccess(
                 rig.links(), comparisons, new RepairKeyspaceHandler(rig.links()), run -> Integer.MAX_VALUE);
         this.guards = new DeletionGuard[] {
             new ConversionGuard(proofs),
@@ -119,7 +119,7 @@ public final class GuardScenarios {
     }
 
     public void createAKeyspaceThatNoStepMoves() {
-        change("CREATE KEYSPACE sudden WITH replication = " + Cql.map(BOTH.withoutDatacenter(NEW)));
+        change("CREATE KEYSPACE sudden WITH replication = " + Cql.formatReplication(BOTH.withoutDatacenter(NEW)));
         for (int index : List.of(2, 4)) {
             Position position = new Position(plan("busy"), index, Direction.FORWARD);
             StepContext context = new StepContext(
@@ -194,11 +194,11 @@ public final class GuardScenarios {
         assertThat(rig.ids("carts.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(1);
         await("a delivered hint is counted")
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> NodeCounts.mark(
+                .until(() -> NodeHintCounts.takeSnapshot(
                                         rig.link(),
                                         List.of(newNode),
                                         Instant.now(),
-                                        rig.links().threads())
+                                        rig.links().executor())
                                 .undelivered()
                                 .orElseThrow()
                                 .getOrDefault(NEW, 1L)
@@ -207,7 +207,7 @@ public final class GuardScenarios {
 
     private void awaitOldNode(boolean isUp) {
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> rig.link().jmx(newNode).liveNodes().contains(oldNode) == isUp);
+                .until(() -> rig.link().storageService(newNode).liveNodes().contains(oldNode) == isUp);
     }
 
     private void createComparedKeyspace(String keyspace) {
@@ -305,20 +305,20 @@ public final class GuardScenarios {
     }
 
     private Replication readReplication(String keyspace) {
-        return Schema.replication(rig.link().anyCql(), keyspace).orElseThrow();
+        return SchemaReader.readReplication(rig.link().connectToAnyNode(), keyspace).orElseThrow();
     }
 
     private void change(String statement) {
-        rig.link().cql(oldNode).change(statement);
+        rig.link().cqlNode(oldNode).executeSchemaChange(statement);
         await().atMost(Duration.ofMinutes(3)).until(() -> rig.link()
-                .jmx(oldNode)
+                .storageService(oldNode)
                 .schemaVersion()
-                .equals(rig.link().jmx(newNode).schemaVersion()));
+                .equals(rig.link().storageService(newNode).schemaVersion()));
     }
 
     private void write(String coordinator, String statement, ConsistencyLevel level) {
         rig.link()
-                .cql(coordinator)
+                .cqlNode(coordinator)
                 .session()
                 .execute(SimpleStatement.newInstance(statement)
                         .setConsistencyLevel(level)
@@ -328,7 +328,7 @@ public final class GuardScenarios {
     private void invoke(String node, String bean, String operation) {
         rig.link()
                 .jmxNode(node)
-                .ask(beans -> String.valueOf(beans.invoke(
-                        StorageService.bean("org.apache.cassandra." + bean), operation, new Object[0], new String[0])));
+                .call(beans -> String.valueOf(beans.invoke(
+                        StorageService.toObjectName("org.apache.cassandra." + bean), operation, new Object[0], new String[0])));
     }
 }

@@ -2,9 +2,9 @@ package io.convoy.cassandra.guards;
 
 import io.convoy.base.RunId;
 import io.convoy.cassandra.marks.HeldMarks;
-import io.convoy.cassandra.marks.Mark;
-import io.convoy.cassandra.marks.Marks;
-import io.convoy.cassandra.marks.RepairMark;
+import io.convoy.cassandra.marks.HintLossSnapshot;
+import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.RepairBaseline;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
@@ -33,7 +33,7 @@ import java.util.TreeSet;
  * A simulated ring in which each datacenter either holds a write or lacks it. It tracks hints and counters as Cassandra
  * does, and performs every deletion without a safety check.
  */
-final class SimulatedCassandra implements ClusterProofs {
+final class SimulatedCassandra implements GuardClusterAccess {
 
     /** A keyspace whose replicas can miss updates without a hint and without a change in any metric. */
     static final String COUNTERS = "counters";
@@ -41,9 +41,9 @@ final class SimulatedCassandra implements ClusterProofs {
     final Map<String, Replication> keyspaces = new TreeMap<>();
     final List<Node> nodes = new ArrayList<>();
     final List<Write> writes = new ArrayList<>();
-    final Marks marks = new HeldMarks();
+    final ComparisonBaselines marks = new HeldMarks();
     int furthestStep;
-    private final Map<Step, Mark> begunProofs = new HashMap<>();
+    private final Map<Step, HintLossSnapshot> begunProofs = new HashMap<>();
 
     static final class Node {
         final Peer peer;
@@ -112,7 +112,7 @@ final class SimulatedCassandra implements ClusterProofs {
     Write write(String keyspace, Node coordinator) {
         Write write = new Write(keyspace, coordinator);
         write.holders.add(coordinator.peer.datacenter());
-        coordinator.coordinated.merge(Mark.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
+        coordinator.coordinated.merge(HintLossSnapshot.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
         writes.add(write);
         return write;
     }
@@ -175,8 +175,8 @@ final class SimulatedCassandra implements ClusterProofs {
     }
 
     @Override
-    public Placement readPlacement(Cluster cluster) {
-        return new Placement(
+    public ReplicaLayout readReplicaLayout(Cluster cluster) {
+        return new ReplicaLayout(
                 new Ring(
                         "orders",
                         "Murmur3Partitioner",
@@ -217,7 +217,7 @@ final class SimulatedCassandra implements ClusterProofs {
     }
 
     @Override
-    public Mark readMark(Cluster cluster, List<String> addresses, Instant now) {
+    public HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now) {
         Map<String, Long> started = new HashMap<>();
         Map<String, Long> undelivered = new HashMap<>();
         Map<String, Long> abandoned = new HashMap<>();
@@ -228,7 +228,7 @@ final class SimulatedCassandra implements ClusterProofs {
             node.abandoned.forEach((address, count) -> abandoned.merge(address, count, Long::sum));
             node.coordinated.forEach((key, count) -> coordinated.merge(key, count, Long::sum));
         }
-        return new Mark(
+        return new HintLossSnapshot(
                 now,
                 started,
                 abandoned,
@@ -238,7 +238,7 @@ final class SimulatedCassandra implements ClusterProofs {
     }
 
     @Override
-    public boolean isPartlyUnhinted(Cluster cluster, String keyspace) {
+    public boolean canMissWritesUndetected(Cluster cluster, String keyspace) {
         return keyspace.equals(COUNTERS);
     }
 
@@ -246,10 +246,10 @@ final class SimulatedCassandra implements ClusterProofs {
      * Compares the data in the first poll and reports the result in the second, so that a fault can occur in between.
      */
     @Override
-    public Outcome compare(VerifyDatacenter step, StepContext context) {
-        Mark begun = begunProofs.remove(step);
+    public Outcome pollComparison(VerifyDatacenter step, StepContext context) {
+        HintLossSnapshot begun = begunProofs.remove(step);
         if (begun != null) {
-            marks.keep(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), begun);
+            marks.saveBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), begun);
             return Outcome.done("equal");
         }
         boolean differs = step.keyspaces().stream()
@@ -259,14 +259,14 @@ final class SimulatedCassandra implements ClusterProofs {
     }
 
     @Override
-    public Outcome repair(RepairKeyspace step, StepContext context) {
+    public Outcome pollRepair(RepairKeyspace step, StepContext context) {
         if (begunProofs.remove(step) != null) {
-            RepairMark.complete(context.notes(), step.keyspace());
+            RepairBaseline.recordCompletion(context.notes(), step.keyspace());
             return Outcome.done("repaired");
         }
         Outcome outcome = begin(step, step.datacenters(), context);
         Optional.ofNullable(begunProofs.get(step)).ifPresent(mark -> {
-            RepairMark.begin(context.notes(), step.keyspace(), mark);
+            RepairBaseline.recordStart(context.notes(), step.keyspace(), mark);
             copy(step.keyspace(), step.datacenters());
         });
         return outcome;
@@ -280,7 +280,7 @@ final class SimulatedCassandra implements ClusterProofs {
         }
         begunProofs.put(
                 step,
-                readMark(
+                readHintLossSnapshot(
                         context.cluster(),
                         nodes.stream().map(node -> node.peer.address()).toList(),
                         context.now()));

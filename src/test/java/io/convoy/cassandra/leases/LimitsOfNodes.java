@@ -13,8 +13,8 @@ public final class LimitsOfNodes {
     /** Returns the limits, keyed by the node's address and the setting's name, separated by a space. */
     public static Map<String, Double> of(MoveRig rig, List<String> nodes) {
         Map<String, Double> limits = new TreeMap<>();
-        nodes.forEach(node -> new SendingLimits(rig.link().jmxNode(node))
-                .read()
+        nodes.forEach(node -> new NodeStreamLimits(rig.link().jmxNode(node))
+                .readLimits()
                 .forEach((setting, limit) -> limits.put(node + " " + setting, limit)));
         return limits;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.convoy.TestClusters;
 import io.convoy.base.SecretReference;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.keys.TestStores;
 import io.convoy.inventory.keys.TlsPort;
 import io.convoy.inventory.model.Access;
@@ -35,10 +35,10 @@ class AccessErrorsTest {
 
     private static final TestStores STORES = new TestStores(Path.of("target", "access-errors"));
     private static final CassandraConnections LINKS = new CassandraConnections(
-            new Logins(
-                    new Credentials(Map.of("OWN", "own")::get),
-                    new Logins.OwnRole("convoy_admin", new SecretReference("env:OWN"))),
-            new Patience(Duration.ofSeconds(1), Duration.ofSeconds(8), Duration.ofSeconds(8)));
+            new CassandraLogins(
+                    new CredentialResolver(Map.of("OWN", "own")::get),
+                    new CassandraLogins.OwnRole("convoy_admin", new SecretReference("env:OWN"))),
+            new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(8), Duration.ofSeconds(8)));
 
     @BeforeAll
     static void makeCertificates() {
@@ -137,12 +137,12 @@ class AccessErrorsTest {
     }
 
     private static void assertToldOfBoth(Endpoint endpoint, Optional<Tls> tls, String words) {
-        ClusterConnections link = LINKS.to(cluster(endpoint, tls));
+        ClusterConnections link = LINKS.forCluster(cluster(endpoint, tls));
 
-        assertThat(catchThrowable(link::anyCql))
+        assertThat(catchThrowable(link::connectToAnyNode))
                 .hasMessageContaining("CQL of " + endpoint)
                 .hasMessageContaining(words);
-        assertThat(catchThrowable(() -> link.jmx(endpoint.host()).operationMode()))
+        assertThat(catchThrowable(() -> link.storageService(endpoint.host()).operationMode()))
                 .hasMessageContaining("JMX of " + endpoint.host())
                 .hasMessageContaining(words);
     }

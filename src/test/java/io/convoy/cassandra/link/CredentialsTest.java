@@ -16,11 +16,11 @@ class CredentialsTest {
 
     private static final Map<String, String> ENVIRONMENT = Map.of("ORDERS", "cassandra:top:secret", "BAD", "hunter2");
 
-    private final Credentials credentials = new Credentials(ENVIRONMENT::get);
+    private final CredentialResolver credentials = new CredentialResolver(ENVIRONMENT::get);
 
     @Test
     void aLoginIsReadFromTheEnvironmentAndNeverShown() {
-        Login login = credentials.login(new SecretReference("env:ORDERS"));
+        Login login = credentials.resolveLogin(new SecretReference("env:ORDERS"));
 
         assertThat(login).isEqualTo(new Login("cassandra", "top:secret"));
         assertThat(login.toString()).isEqualTo("cassandra");
@@ -30,15 +30,15 @@ class CredentialsTest {
     void aLoginIsReadFromAFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("cql"), "cassandra:secret\n");
 
-        assertThat(credentials.login(new SecretReference("file:" + file))).isEqualTo(new Login("cassandra", "secret"));
+        assertThat(credentials.resolveLogin(new SecretReference("file:" + file))).isEqualTo(new Login("cassandra", "secret"));
     }
 
     @Test
     void aComplaintNamesTheReferenceAndNotTheSecret() {
-        assertThatThrownBy(() -> credentials.login(new SecretReference("env:BAD")))
+        assertThatThrownBy(() -> credentials.resolveLogin(new SecretReference("env:BAD")))
                 .hasMessageContaining("env:BAD")
                 .hasMessageNotContaining("hunter2");
-        assertThatThrownBy(() -> credentials.login(new SecretReference("env:NONE")))
+        assertThatThrownBy(() -> credentials.resolveLogin(new SecretReference("env:NONE")))
                 .hasMessageContaining("not set");
     }
 }

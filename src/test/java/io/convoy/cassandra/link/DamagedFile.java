@@ -22,7 +22,7 @@ public final class DamagedFile implements AutoCloseable {
 
     /** Corrupts the keyspace's first data file on the given node. */
     public static DamagedFile of(MoveRig rig, String address, String keyspace) {
-        Path data = Path.of(rig.link().jmx(address).dataDirectories().get(0)).resolve(keyspace);
+        Path data = Path.of(rig.link().storageService(address).dataDirectories().get(0)).resolve(keyspace);
         try (Stream<Path> files = Files.walk(data)) {
             return new DamagedFile(files.filter(path -> path.toString().endsWith("-Data.db"))
                     .sorted()

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.convoy.HostileServer;
 import io.convoy.TestClusters;
 import io.convoy.base.SecretReference;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -28,10 +28,10 @@ class HostileCassandraTest {
     private static final SecretReference OWN = new SecretReference("env:CONVOY_CASSANDRA_PASSWORD");
 
     private final CassandraConnections connections = new CassandraConnections(
-            new Logins(
-                    new Credentials(Map.of("CONVOY_CASSANDRA_PASSWORD", "own:word")::get, Set.of(OWN)),
-                    new Logins.OwnRole("convoy_admin", OWN)),
-            new Patience(SHORT, SHORT, SHORT));
+            new CassandraLogins(
+                    new CredentialResolver(Map.of("CONVOY_CASSANDRA_PASSWORD", "own:word")::get, Set.of(OWN)),
+                    new CassandraLogins.OwnRole("convoy_admin", OWN)),
+            new Timeouts(SHORT, SHORT, SHORT));
 
     @AfterEach
     void close() {
@@ -42,10 +42,10 @@ class HostileCassandraTest {
     @EnumSource(HostileServer.Manner.class)
     void noCqlIsReadThere(HostileServer.Manner manner) {
         try (HostileServer server = new HostileServer(manner);
-                ClusterConnections link = connections.once(cluster(server.port()))) {
+                ClusterConnections link = connections.openForDiscovery(cluster(server.port()))) {
             Endpoint there = new Endpoint("127.0.0.1", server.port());
             assertTimeoutPreemptively(
-                    SOON, () -> assertThatThrownBy(() -> link.cql(there)).isInstanceOf(UnreachableException.class));
+                    SOON, () -> assertThatThrownBy(() -> link.cqlNode(there)).isInstanceOf(UnreachableException.class));
         }
     }
 
@@ -53,9 +53,9 @@ class HostileCassandraTest {
     @EnumSource(HostileServer.Manner.class)
     void noJmxIsReadThere(HostileServer.Manner manner) {
         try (HostileServer server = new HostileServer(manner);
-                ClusterConnections link = connections.once(cluster(server.port()))) {
+                ClusterConnections link = connections.openForDiscovery(cluster(server.port()))) {
             JmxNode node = link.jmxNode("127.0.0.1");
-            assertTimeoutPreemptively(SOON, () -> assertThatThrownBy(() -> node.ask(beans -> beans.getMBeanCount()))
+            assertTimeoutPreemptively(SOON, () -> assertThatThrownBy(() -> node.call(beans -> beans.getMBeanCount()))
                     .isInstanceOf(UnreachableException.class));
         }
     }

@@ -22,34 +22,34 @@ class LoginsTest {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("CONVOY_CASSANDRA_PASSWORD", "own:word", "ORDERS_CQL", "customer:word");
 
-    private final Logins logins =
-            new Logins(new Credentials(ENVIRONMENT::get, Set.of(OWN)), new Logins.OwnRole("convoy_admin", OWN));
+    private final CassandraLogins logins =
+            new CassandraLogins(new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN));
 
     @Test
     void convoysOwnSuperuserIsNotShownToAStranger() {
-        assertThat(logins.of(cluster(Optional.empty()))).extracting(Login::user).containsExactly("convoy_admin");
-        assertThat(logins.ofStranger(cluster(Optional.empty())))
+        assertThat(logins.listCqlLogins(cluster(Optional.empty()))).extracting(Login::user).containsExactly("convoy_admin");
+        assertThat(logins.listUntrustedLogins(cluster(Optional.empty())))
                 .extracting(Login::user)
                 .containsExactly("anonymous");
-        assertThat(logins.ofStranger(cluster(Optional.of(new SecretReference("env:ORDERS_CQL")))))
+        assertThat(logins.listUntrustedLogins(cluster(Optional.of(new SecretReference("env:ORDERS_CQL")))))
                 .extracting(Login::user)
                 .containsExactly("customer");
     }
 
     @Test
     void anImportAloneDoesNotGetConvoysOwnSuperuserTold() {
-        Logins unapproved = new Logins(
-                new Credentials(ENVIRONMENT::get, Set.of(OWN)), new Logins.OwnRole("convoy_admin", OWN), name -> false);
+        CassandraLogins unapproved = new CassandraLogins(
+                new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN), name -> false);
 
-        assertThat(unapproved.of(cluster(Optional.of(new SecretReference("env:ORDERS_CQL")))))
+        assertThat(unapproved.listCqlLogins(cluster(Optional.of(new SecretReference("env:ORDERS_CQL")))))
                 .extracting(Login::user)
                 .containsExactly("customer");
     }
 
     @Test
     void convoysOwnPasswordIsNoClustersLogin() {
-        assertThatThrownBy(() -> logins.ofStranger(cluster(Optional.of(OWN))))
-                .isInstanceOf(Credentials.UnreadableSecret.class);
+        assertThatThrownBy(() -> logins.listUntrustedLogins(cluster(Optional.of(OWN))))
+                .isInstanceOf(CredentialResolver.UnreadableSecretException.class);
     }
 
     private static CassandraCluster cluster(Optional<SecretReference> credentials) {

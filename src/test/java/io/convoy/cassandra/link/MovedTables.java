@@ -37,7 +37,7 @@ public record MovedTables(MoveRig rig, LabCluster source) {
         for (String keyspace : KEYSPACES) {
             make(keyspace, 3);
         }
-        rig.link().anyCql().change("GRANT ALL ON ALL KEYSPACES TO application");
+        rig.link().connectToAnyNode().executeSchemaChange("GRANT ALL ON ALL KEYSPACES TO application");
         write("bulk", 0, BULK_ROWS, 4_096);
         writeFiles("dropped");
         writeFiles("truncated");
@@ -46,8 +46,8 @@ public record MovedTables(MoveRig rig, LabCluster source) {
     /** Creates a keyspace with the given replication factor and its table. */
     public void make(String keyspace, int replicas) {
         rig.link()
-                .anyCql()
-                .change("CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', '"
+                .connectToAnyNode()
+                .executeSchemaChange("CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', '"
                         + TestLab.SOURCE.datacenter() + "': " + replicas + "}");
         make(keyspace);
     }
@@ -58,17 +58,17 @@ public record MovedTables(MoveRig rig, LabCluster source) {
      */
     public void make(String keyspace) {
         rig.link()
-                .anyCql()
-                .change("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY, v blob)"
+                .connectToAnyNode()
+                .executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY, v blob)"
                         + " WITH read_repair = 'NONE' AND compression = {'enabled': false}");
         SchemaAgreement agreement = new SchemaAgreement(rig.links());
         await().atMost(Duration.ofMinutes(1)).until(() -> agreement
-                .disagreement(rig.link(), Ring.read(rig.link().anyCql()))
+                .findDisagreement(rig.link(), Ring.read(rig.link().connectToAnyNode()))
                 .isEmpty());
     }
 
     public void drop() {
-        KEYSPACES.forEach(keyspace -> rig.link().anyCql().change("DROP KEYSPACE IF EXISTS " + keyspace));
+        KEYSPACES.forEach(keyspace -> rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE IF EXISTS " + keyspace));
     }
 
     public void loseWritesOnTheThirdNode(List<String> keyspaces) {
@@ -81,7 +81,7 @@ public record MovedTables(MoveRig rig, LabCluster source) {
     }
 
     public void setHints(boolean enabled) {
-        Ring.read(rig.link().anyCql())
+        Ring.read(rig.link().connectToAnyNode())
                 .addresses()
                 .forEach(address -> TestJmx.set(address, "StorageProxy", "HintedHandoffEnabled", enabled));
     }
@@ -101,7 +101,7 @@ public record MovedTables(MoveRig rig, LabCluster source) {
     private void flush(String address, String keyspace) {
         rig.link()
                 .jmxNode(address)
-                .ask(beans -> beans.invoke(
+                .call(beans -> beans.invoke(
                         new ObjectName("org.apache.cassandra.db:type=StorageService"),
                         "forceKeyspaceFlush",
                         new Object[] {keyspace, new String[] {"t"}},

@@ -22,7 +22,7 @@ public record PlainRebuild(MoveRig rig, String keyspace) {
     /** Rebuilds one node from the replicas in its own rack, and waits for the end. */
     public void run(String address) {
         new CassandraControl(address)
-                .withStaticReplicaOrder(() -> rig.link().jmxNode(address).ask(this::call));
+                .withStaticReplicaOrder(() -> rig.link().jmxNode(address).call(this::call));
     }
 
     /** Starts a rebuild on one node, and returns while the node is streaming. */
@@ -31,7 +31,7 @@ public record PlainRebuild(MoveRig rig, String keyspace) {
     }
 
     private Future<Optional<String>> awaitStreaming(String address) {
-        Future<Optional<String>> end = rig.link().jmxNode(address).begin(this::call);
+        Future<Optional<String>> end = rig.link().jmxNode(address).startOperation(this::call);
         RebuildStreams streams = new RebuildStreams(rig, address);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> end.isDone() || streams.running().isPresent());

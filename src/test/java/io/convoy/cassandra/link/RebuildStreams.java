@@ -8,8 +8,8 @@ import java.util.Optional;
 public record RebuildStreams(MoveRig rig, String address) {
 
     public List<StreamPlan> all() {
-        return new NodeViews(rig.link().cql(address))
-                .streams().stream().filter(StreamPlan::isRebuild).toList();
+        return new NodeLocalTables(rig.link().cqlNode(address))
+                .readStreams().stream().filter(StreamPlan::isRebuild).toList();
     }
 
     public Optional<StreamPlan> running() {

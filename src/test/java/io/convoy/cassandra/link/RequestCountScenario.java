@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.convoy.cassandra.model.ClientHabits;
-import io.convoy.cassandra.model.CrossingLevel;
+import io.convoy.cassandra.model.ClientConsistencyUsage;
+import io.convoy.cassandra.model.CrossDatacenterLevel;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.RequestCounts;
 import io.convoy.cassandra.preflight.MoveRig;
@@ -37,57 +37,57 @@ public final class RequestCountScenario {
     public void run(int replicas) {
         for (String keyspace : List.of("reaper_db", "locks")) {
             rig.link()
-                    .cql(address)
-                    .change("CREATE KEYSPACE " + keyspace
+                    .cqlNode(address)
+                    .executeSchemaChange("CREATE KEYSPACE " + keyspace
                             + " WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': " + replicas + "}");
-            rig.link().cql(address).change("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
+            rig.link().cqlNode(address).executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
         }
 
         assertThat(levels(during(() -> new TopologyObserver(rig.links()).observe(rig.cluster()))))
                 .as("Convoy's own reads")
                 .isEmpty();
 
-        ClientHabits reaper = during(() -> {
+        ClientConsistencyUsage reaper = during(() -> {
             execute(
                     "INSERT INTO reaper_db.t (id) VALUES (1) IF NOT EXISTS",
                     ConsistencyLevel.QUORUM,
                     ConsistencyLevel.SERIAL);
             execute("SELECT * FROM reaper_db.t WHERE id = 1", ConsistencyLevel.QUORUM, ConsistencyLevel.SERIAL);
         });
-        assertThat(levels(reaper)).contains(CrossingLevel.SERIAL);
-        assertThat(levels(reaper.without(REAPER))).isEmpty();
-        assertThat(Stream.of(CrossingLevel.QUORUM, CrossingLevel.SERIAL, CrossingLevel.ALL))
-                .noneMatch(reaper.without(REAPER)::wasUsed);
-        assertThat(reaper.without(REAPER).transactionKeyspaces()).isEmpty();
+        assertThat(levels(reaper)).contains(CrossDatacenterLevel.SERIAL);
+        assertThat(levels(reaper.excludingTools(REAPER))).isEmpty();
+        assertThat(Stream.of(CrossDatacenterLevel.QUORUM, CrossDatacenterLevel.SERIAL, CrossDatacenterLevel.ALL))
+                .noneMatch(reaper.excludingTools(REAPER)::wasUsed);
+        assertThat(reaper.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
 
-        ClientHabits lock = during(() -> execute(
+        ClientConsistencyUsage lock = during(() -> execute(
                 "INSERT INTO locks.t (id) VALUES (1) IF NOT EXISTS",
                 ConsistencyLevel.LOCAL_QUORUM,
                 ConsistencyLevel.LOCAL_SERIAL));
         assertThat(levels(lock)).isEmpty();
-        assertThat(lock.without(REAPER).transactionKeyspaces()).containsExactly("locks");
+        assertThat(lock.excludingTools(REAPER).transactionKeyspaces()).containsExactly("locks");
 
-        ClientHabits quorum = during(
+        ClientConsistencyUsage quorum = during(
                 () -> execute("INSERT INTO locks.t (id) VALUES (2)", ConsistencyLevel.QUORUM, ConsistencyLevel.SERIAL));
-        assertThat(levels(quorum.without(REAPER))).containsExactly(CrossingLevel.QUORUM);
+        assertThat(levels(quorum.excludingTools(REAPER))).containsExactly(CrossDatacenterLevel.QUORUM);
     }
 
-    private ClientHabits during(Runnable requests) {
+    private ClientConsistencyUsage during(Runnable requests) {
         Map<String, RequestCounts> before = read();
         requests.run();
-        return ClientHabits.between(before, read(), Duration.ofMinutes(1));
+        return ClientConsistencyUsage.between(before, read(), Duration.ofMinutes(1));
     }
 
     private Map<String, RequestCounts> read() {
         return Map.of(
                 address,
-                RequestMetrics.of(
-                        rig.link().jmxNode(address), new NodeViews(rig.link().cql(address))));
+                RequestMetrics.readCounts(
+                        rig.link().jmxNode(address), new NodeLocalTables(rig.link().cqlNode(address))));
     }
 
     private void execute(String query, ConsistencyLevel level, ConsistencyLevel serial) {
         rig.link()
-                .cql(address)
+                .cqlNode(address)
                 .session()
                 .execute(SimpleStatement.newInstance(query)
                         .setConsistencyLevel(level)
@@ -95,9 +95,9 @@ public final class RequestCountScenario {
                         .setTimeout(Duration.ofMinutes(1)));
     }
 
-    private static List<CrossingLevel> levels(ClientHabits habits) {
-        return Arrays.stream(CrossingLevel.values())
-                .filter(level -> !habits.perMinute(level).isEmpty())
+    private static List<CrossDatacenterLevel> levels(ClientConsistencyUsage habits) {
+        return Arrays.stream(CrossDatacenterLevel.values())
+                .filter(level -> !habits.requestsPerMinute(level).isEmpty())
                 .toList();
     }
 }

@@ -4,10 +4,10 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.convoy.cassandra.access.Listener;
+import io.convoy.cassandra.access.NodeListener;
 import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.jmx.HostSockets;
@@ -25,12 +25,12 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
 
     private static final Endpoint ENDPOINT = new Endpoint("10.0.0.7", 9042);
 
-    public NodeViews views() {
+    public NodeLocalTables views() {
         CqlSession session = as(CqlSession.class, statement -> rows((SimpleStatement) statement));
         Function<Login, CqlNode> nobody = login -> {
             throw new UnreachableException("nobody else");
         };
-        return new NodeViews(new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Patience.USUAL, nobody));
+        return new NodeLocalTables(new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, nobody));
     }
 
     public StorageService jmx() {
@@ -38,9 +38,9 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
             throw new IOException("no JMX");
         };
         TlsContexts contexts = new TlsContexts(reference -> Optional.empty());
-        NodeSockets sockets = new NodeSockets(Listener.jmx(ENDPOINT, Optional.empty()), nowhere, contexts);
-        JmxNode.Target target = new JmxNode.Target(ENDPOINT.host(), sockets, Optional.empty());
-        return new StorageService(new JmxNode(target, threads, Patience.USUAL));
+        NodeSockets sockets = new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), nowhere, contexts);
+        JmxNode.JmxTarget target = new JmxNode.JmxTarget(ENDPOINT.host(), sockets, Optional.empty());
+        return new StorageService(new JmxNode(target, threads, Timeouts.DEFAULT));
     }
 
     private ResultSet rows(SimpleStatement statement) {

@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Stores comparison baselines in memory, for tests. */
-public final class HeldMarks implements Marks {
+public final class HeldMarks implements ComparisonBaselines {
 
-    private final Map<List<String>, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<List<String>, HintLossSnapshot> marks = new ConcurrentHashMap<>();
 
     @Override
-    public Optional<Mark> of(ClusterName cluster, String datacenter, Set<String> keyspaces) {
-        List<Mark> known = keyspaces.stream()
+    public Optional<HintLossSnapshot> findOldestBaseline(ClusterName cluster, String datacenter, Set<String> keyspaces) {
+        List<HintLossSnapshot> known = keyspaces.stream()
                 .flatMap(keyspace ->
                         Optional.ofNullable(marks.get(List.of(cluster.value(), datacenter, keyspace))).stream())
                 .toList();
-        return known.size() == keyspaces.size() ? known.stream().min(Comparator.comparing(Mark::at)) : Optional.empty();
+        return known.size() == keyspaces.size() ? known.stream().min(Comparator.comparing(HintLossSnapshot::at)) : Optional.empty();
     }
 
     @Override
-    public void keep(ClusterName cluster, String datacenter, Set<String> keyspaces, Mark mark) {
+    public void saveBaseline(ClusterName cluster, String datacenter, Set<String> keyspaces, HintLossSnapshot mark) {
         keyspaces.forEach(keyspace -> marks.put(List.of(cluster.value(), datacenter, keyspace), mark));
     }
 }

@@ -23,15 +23,15 @@ class MarkStoreTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
     @Inject
-    Marks marks;
+    ComparisonBaselines marks;
 
     @Inject
     Leases leases;
 
     @Test
     void theOldestMarkOfAllKeyspacesCounts() {
-        Mark early = new Mark(NOON, Map.of("a", 1L), Map.of("10.0.0.1", 2L), true);
-        Mark late = new Mark(
+        HintLossSnapshot early = new HintLossSnapshot(NOON, Map.of("a", 1L), Map.of("10.0.0.1", 2L), true);
+        HintLossSnapshot late = new HintLossSnapshot(
                 NOON.plusSeconds(60),
                 Map.of("a", 1L),
                 Map.of(),
@@ -39,12 +39,12 @@ class MarkStoreTest {
                 Optional.of(Map.of("old/shop", 7L)),
                 Optional.of(Map.of("old", 2L)));
 
-        marks.keep(CLUSTER, "new", Set.of("shop", "billing"), late);
-        marks.keep(CLUSTER, "new", Set.of("shop"), early);
+        marks.saveBaseline(CLUSTER, "new", Set.of("shop", "billing"), late);
+        marks.saveBaseline(CLUSTER, "new", Set.of("shop"), early);
 
-        assertThat(marks.of(CLUSTER, "new", Set.of("shop", "billing"))).hasValue(early);
-        assertThat(marks.of(CLUSTER, "new", Set.of("billing"))).hasValue(late);
-        assertThat(marks.of(CLUSTER, "new", Set.of("billing", "other"))).isEmpty();
+        assertThat(marks.findOldestBaseline(CLUSTER, "new", Set.of("shop", "billing"))).hasValue(early);
+        assertThat(marks.findOldestBaseline(CLUSTER, "new", Set.of("billing"))).hasValue(late);
+        assertThat(marks.findOldestBaseline(CLUSTER, "new", Set.of("billing", "other"))).isEmpty();
     }
 
     @Test
@@ -52,12 +52,12 @@ class MarkStoreTest {
         RunId run = new RunId(new UUID(3, 4));
         Lease first = new Lease(run, "10.0.0.1", "limit", "24.0");
 
-        leases.take(CLUSTER, List.of(first));
-        leases.take(CLUSTER, List.of(new Lease(run, "10.0.0.1", "limit", "7.0")));
-        assertThat(leases.of(CLUSTER)).containsExactly(first);
-        assertThat(leases.clusters()).contains(CLUSTER);
+        leases.acquireLeases(CLUSTER, List.of(first));
+        leases.acquireLeases(CLUSTER, List.of(new Lease(run, "10.0.0.1", "limit", "7.0")));
+        assertThat(leases.listLeases(CLUSTER)).containsExactly(first);
+        assertThat(leases.listClusters()).contains(CLUSTER);
 
-        leases.end(CLUSTER, List.of(first));
-        assertThat(leases.of(CLUSTER)).isEmpty();
+        leases.releaseLeases(CLUSTER, List.of(first));
+        assertThat(leases.listLeases(CLUSTER)).isEmpty();
     }
 }

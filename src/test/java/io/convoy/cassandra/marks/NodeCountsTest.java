@@ -16,7 +16,7 @@ class NodeCountsTest {
         "Hints_not_stored-/[fd00.0.0.0.0.0.0.1].7000, fd00:0:0:0:0:0:0:1",
     })
     void aNodesAddressStandsInTheNameOfItsCounter(String metric, String address) {
-        assertThat(NodeCounts.address(metric)).isEqualTo(address);
+        assertThat(NodeHintCounts.parseAddress(metric)).isEqualTo(address);
     }
 
     @ParameterizedTest
@@ -28,7 +28,7 @@ class NodeCountsTest {
         "hinted_handoff_disabled_datacenters,[dc_new],false"
     })
     void someSettingsDropHintsWithoutCountingThem(String name, String value, boolean counts) {
-        assertThat(NodeCounts.countsEveryLostHint(Map.of(name, Optional.of(value))))
+        assertThat(NodeHintCounts.countsEveryLostHint(Map.of(name, Optional.of(value))))
                 .isEqualTo(counts);
     }
 }

@@ -10,45 +10,45 @@ class AllowanceTest {
 
     @Test
     void clientsThatAreServedAsUsualAllowOneThingMoreAtATimeUpToEight() {
-        Allowance allowance = Allowance.FIRST;
+        AdaptiveConcurrencyLimit allowance = AdaptiveConcurrencyLimit.INITIAL;
         for (int look = 0; look < 10; look++) {
-            allowance = allowance.after(USUAL, taking(6));
+            allowance = allowance.adjustToLatency(USUAL, taking(6));
         }
 
-        assertThat(allowance).isEqualTo(new Allowance(8, false));
+        assertThat(allowance).isEqualTo(new AdaptiveConcurrencyLimit(8, false));
     }
 
     @Test
     void clientsThatWaitHalveTheWorkAndNeverEndIt() {
-        Allowance allowance = new Allowance(8, false);
+        AdaptiveConcurrencyLimit allowance = new AdaptiveConcurrencyLimit(8, false);
 
-        allowance = allowance.after(USUAL, taking(60));
-        assertThat(allowance).isEqualTo(new Allowance(4, true));
+        allowance = allowance.adjustToLatency(USUAL, taking(60));
+        assertThat(allowance).isEqualTo(new AdaptiveConcurrencyLimit(4, true));
 
-        allowance = allowance.after(USUAL, taking(60)).after(USUAL, taking(60)).after(USUAL, taking(60));
-        assertThat(allowance).isEqualTo(new Allowance(1, true));
+        allowance = allowance.adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60));
+        assertThat(allowance).isEqualTo(new AdaptiveConcurrencyLimit(1, true));
     }
 
     @Test
     void waitsThatNobodyNoticesAndAHandfulOfRequestsSayNothing() {
         RequestTotals quick = new RequestTotals(1_000, 1_000 * 200);
 
-        assertThat(Allowance.FIRST.after(quick, taking(20)).clientsWait()).isFalse();
-        assertThat(Allowance.FIRST.after(USUAL, new RequestTotals(5, 5_000_000)))
-                .isEqualTo(Allowance.FIRST);
+        assertThat(AdaptiveConcurrencyLimit.INITIAL.adjustToLatency(quick, taking(20)).isLatencyHigh()).isFalse();
+        assertThat(AdaptiveConcurrencyLimit.INITIAL.adjustToLatency(USUAL, new RequestTotals(5, 5_000_000)))
+                .isEqualTo(AdaptiveConcurrencyLimit.INITIAL);
     }
 
     @Test
     void whenClientsHaveGoneTheWorkComesBackToWhereItBegan() {
-        assertThat(new Allowance(3, true).after(USUAL, RequestTotals.NONE).after(USUAL, RequestTotals.NONE))
-                .isEqualTo(Allowance.FIRST);
+        assertThat(new AdaptiveConcurrencyLimit(3, true).adjustToLatency(USUAL, RequestTotals.NONE).adjustToLatency(USUAL, RequestTotals.NONE))
+                .isEqualTo(AdaptiveConcurrencyLimit.INITIAL);
     }
 
     @Test
     void aNodeThatWasStartedAnewCountsFromNothingAgain() {
-        assertThat(new RequestTotals(10, 100).since(new RequestTotals(500, 9_000)))
+        assertThat(new RequestTotals(10, 100).increaseSince(new RequestTotals(500, 9_000)))
                 .isEqualTo(RequestTotals.NONE);
-        assertThat(new RequestTotals(510, 9_500).since(new RequestTotals(500, 9_000)))
+        assertThat(new RequestTotals(510, 9_500).increaseSince(new RequestTotals(500, 9_000)))
                 .isEqualTo(new RequestTotals(10, 500));
     }
 

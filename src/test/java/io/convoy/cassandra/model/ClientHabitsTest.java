@@ -14,22 +14,22 @@ class ClientHabitsTest {
 
     @Test
     void onlyWhatCameBetweenTwoSamplesCounts() {
-        ClientHabits habits = between(Map.of("Read-QUORUM", 1_000L), Map.of("Read-QUORUM", 1_005L, "Write-QUORUM", 1L));
+        ClientConsistencyUsage habits = between(Map.of("Read-QUORUM", 1_000L), Map.of("Read-QUORUM", 1_005L, "Write-QUORUM", 1L));
 
-        assertThat(habits.perMinute(CrossingLevel.QUORUM)).containsExactly(Map.entry("n1", 12L));
-        assertThat(habits.perMinute(CrossingLevel.ALL)).isEmpty();
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 12L));
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
     }
 
     @Test
     void aNodeThatWasRestartedBeginsAtZero() {
-        ClientHabits habits = between(Map.of("Write-ALL", 1_000L), Map.of("Write-ALL", 2L));
+        ClientConsistencyUsage habits = between(Map.of("Write-ALL", 1_000L), Map.of("Write-ALL", 2L));
 
-        assertThat(habits.perMinute(CrossingLevel.ALL)).containsExactly(Map.entry("n1", 4L));
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.ALL)).containsExactly(Map.entry("n1", 4L));
     }
 
     @Test
     void whatCassandraItselfAsksIsNoClients() {
-        ClientHabits habits = between(
+        ClientConsistencyUsage habits = between(
                 Map.of(),
                 Map.of(
                         "Read-QUORUM",
@@ -51,8 +51,8 @@ class ClientHabitsTest {
                         "Read/system_schema",
                         2L));
 
-        for (CrossingLevel level : CrossingLevel.values()) {
-            assertThat(habits.perMinute(level)).isEmpty();
+        for (CrossDatacenterLevel level : CrossDatacenterLevel.values()) {
+            assertThat(habits.requestsPerMinute(level)).isEmpty();
         }
     }
 
@@ -60,19 +60,19 @@ class ClientHabitsTest {
     void transactionsCountFromTheNodesStartBecauseTheyMayBeRare() {
         Map<String, Long> counts = Map.of("CASWrite", 3L, "Prepare/shop", 1L, "Prepare/reaper_db", 2L);
 
-        assertThat(between(counts, counts).without(REAPER).transactionKeyspaces())
+        assertThat(between(counts, counts).excludingTools(REAPER).transactionKeyspaces())
                 .containsExactly("shop");
     }
 
     @Test
     void transactionsThatNoReplicaRemembersAreNotTakenAsNone() {
         assertThat(between(Map.of(), Map.of("CASWrite", 3L)).transactionKeyspaces())
-                .containsExactly(ClientHabits.UNKNOWN_KEYSPACE);
+                .containsExactly(ClientConsistencyUsage.UNKNOWN_KEYSPACE);
     }
 
     @Test
     void reaperAtQuorumAndSerialIsNoClient() {
-        ClientHabits habits = between(
+        ClientConsistencyUsage habits = between(
                 Map.of(),
                 Map.of(
                         "Read-QUORUM",
@@ -86,26 +86,26 @@ class ClientHabitsTest {
                         "Prepare/reaper_db",
                         4L));
 
-        assertThat(habits.perMinute(CrossingLevel.SERIAL)).isNotEmpty();
-        assertThat(habits.without(REAPER).perMinute(CrossingLevel.SERIAL)).isEmpty();
-        assertThat(habits.without(REAPER).perMinute(CrossingLevel.QUORUM)).isEmpty();
-        assertThat(habits.without(REAPER).transactionKeyspaces()).isEmpty();
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.SERIAL)).isNotEmpty();
+        assertThat(habits.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).isEmpty();
+        assertThat(habits.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
+        assertThat(habits.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
     }
 
     @Test
     void anApplicationAtSerialIsSeenBesideReaper() {
-        ClientHabits habits =
+        ClientConsistencyUsage habits =
                 between(Map.of(), Map.of("Write-SERIAL", 50L, "Prepare/reaper_db", 4L, "Prepare/shop", 46L));
 
-        assertThat(habits.without(REAPER).perMinute(CrossingLevel.SERIAL)).containsExactly(Map.entry("n1", 92L));
+        assertThat(habits.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).containsExactly(Map.entry("n1", 92L));
     }
 
     @Test
     void lookupsOfOrdinaryRolesDoNotHideASlowClientAtQuorum() {
-        ClientHabits habits =
+        ClientConsistencyUsage habits =
                 between(Map.of(), Map.of("Read-QUORUM", 2L, "Read/system_auth", 45L, RequestCounts.ROLE_READS, 15L));
 
-        assertThat(habits.perMinute(CrossingLevel.QUORUM)).containsExactly(Map.entry("n1", 4L));
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 4L));
     }
 
     @Test
@@ -113,9 +113,9 @@ class ClientHabitsTest {
         RequestCounts counts = new RequestCounts(
                 Map.of("Read-QUORUM", 15L, RequestCounts.ROLE_READS, 15L),
                 Map.of(),
-                new RequestCounts.Authentication("LOCAL_QUORUM", "EACH_QUORUM", true));
+                new RequestCounts.AuthReadSettings("LOCAL_QUORUM", "EACH_QUORUM", true));
 
-        assertThat(counts.at(CrossingLevel.QUORUM, KnownTools.NONE)).isZero();
+        assertThat(counts.countAtLevel(CrossDatacenterLevel.QUORUM, KnownTools.NONE)).isZero();
     }
 
     @Test
@@ -123,20 +123,20 @@ class ClientHabitsTest {
         RequestCounts earlier = new RequestCounts(
                 Map.of("Read-ONE", 10L, "Read/system", 11L),
                 Map.of("Read/system", 10L),
-                RequestCounts.Authentication.DEFAULT);
+                RequestCounts.AuthReadSettings.DEFAULT);
         RequestCounts now = new RequestCounts(Map.of("Read-ONE", 11L, "Read/system", 11L));
 
-        assertThat(now.since(earlier).at(CrossingLevel.ONE, KnownTools.NONE)).isZero();
+        assertThat(now.minus(earlier).countAtLevel(CrossDatacenterLevel.ONE, KnownTools.NONE)).isZero();
     }
 
     @Test
     void aJobOutsideTheSamplesShowsInTheCountsSinceTheStart() {
         Map<String, Long> counts = Map.of("Write-ALL", 3L, "Read-QUORUM", 900L, RequestCounts.ROLE_READS, 900L);
-        ClientHabits habits = between(counts, counts);
+        ClientConsistencyUsage habits = between(counts, counts);
 
-        assertThat(habits.perMinute(CrossingLevel.ALL)).isEmpty();
-        assertThat(habits.wasUsed(CrossingLevel.ALL)).isTrue();
-        assertThat(habits.wasUsed(CrossingLevel.QUORUM))
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
+        assertThat(habits.wasUsed(CrossDatacenterLevel.ALL)).isTrue();
+        assertThat(habits.wasUsed(CrossDatacenterLevel.QUORUM))
                 .as("the default role's long session")
                 .isFalse();
     }
@@ -144,29 +144,29 @@ class ClientHabitsTest {
     @Test
     void theHistoryOfRepairsIsNoClient() {
         assertThat(between(Map.of(), Map.of("Write-ONE", 8L, "Write/system_distributed", 8L))
-                        .perMinute(CrossingLevel.ONE))
+                        .requestsPerMinute(CrossDatacenterLevel.ONE))
                 .isEmpty();
     }
 
     @Test
     void aDroppedTableIsNoRestart() {
-        ClientHabits habits = between(
+        ClientConsistencyUsage habits = between(
                 Map.of("Read-QUORUM", 90L, "Read/scratch", 50L), Map.of("Read-QUORUM", 90L, "Read/scratch", 1L));
 
-        assertThat(habits.perMinute(CrossingLevel.QUORUM)).isEmpty();
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
     }
 
     @Test
     void aNodeThatIsNewInTheSecondSampleSaysNothingYet() {
-        ClientHabits habits = ClientHabits.between(
+        ClientConsistencyUsage habits = ClientConsistencyUsage.between(
                 Map.of(), Map.of("n2", new RequestCounts(Map.of("Read-QUORUM", 50L))), HALF_A_MINUTE);
 
-        assertThat(habits.perMinute(CrossingLevel.QUORUM)).isEmpty();
-        assertThat(habits.lately()).isEmpty();
+        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
+        assertThat(habits.recentCounts()).isEmpty();
     }
 
-    private static ClientHabits between(Map<String, Long> earlier, Map<String, Long> now) {
-        return ClientHabits.between(
+    private static ClientConsistencyUsage between(Map<String, Long> earlier, Map<String, Long> now) {
+        return ClientConsistencyUsage.between(
                 Map.of("n1", new RequestCounts(earlier)), Map.of("n1", new RequestCounts(now)), HALF_A_MINUTE);
     }
 }

@@ -19,7 +19,7 @@ public final class RingMaker {
     private String clusterName = "orders";
     private String partitioner = "Murmur3Partitioner";
     private String snitch = "GossipingPropertyFileSnitch";
-    private List<Member> members = TestClusters.members("dc_old", 1, 3);
+    private List<RingMember> members = TestClusters.members("dc_old", 1, 3);
     private List<Keyspace> keyspaces = List.of(
             TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 3)),
             TestClusters.keyspace("shop", TestClusters.perDatacenter("dc_old", 3)));
@@ -29,7 +29,7 @@ public final class RingMaker {
     private Optional<ByteSize> streamLimit = Optional.empty();
     private boolean wholeFiles;
     private ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
-    private ClientHabits habits = TestClusters.NO_HABITS;
+    private ClientConsistencyUsage habits = TestClusters.NO_HABITS;
 
     public static RingMaker healthy() {
         return new RingMaker();
@@ -50,12 +50,12 @@ public final class RingMaker {
         return this;
     }
 
-    public RingMaker members(List<Member> some) {
+    public RingMaker members(List<RingMember> some) {
         members = some;
         return this;
     }
 
-    public RingMaker and(List<Member> more) {
+    public RingMaker and(List<RingMember> more) {
         members = new ArrayList<>(members);
         members.addAll(more);
         return this;
@@ -103,7 +103,7 @@ public final class RingMaker {
     public RingMaker requests(Map<String, Map<String, Long>> byNode) {
         Map<String, RequestCounts> counts = new LinkedHashMap<>();
         byNode.forEach((node, byName) -> counts.put(node, new RequestCounts(byName)));
-        habits = new ClientHabits(Duration.ofMinutes(1), counts, counts);
+        habits = new ClientConsistencyUsage(Duration.ofMinutes(1), counts, counts);
         return this;
     }
 
@@ -121,7 +121,7 @@ public final class RingMaker {
 
     /** Makes the clients' consistency levels unknown, as they are when the request metrics have been read only once. */
     public RingMaker countedOnce() {
-        habits = ClientHabits.UNKNOWN;
+        habits = ClientConsistencyUsage.UNKNOWN;
         return this;
     }
 
@@ -150,7 +150,7 @@ public final class RingMaker {
     /** Builds a copy of one ring member with some values changed. */
     public static final class MemberMaker {
 
-        private final Member member;
+        private final RingMember member;
         private String version;
         private boolean up;
         private String mode;
@@ -159,15 +159,15 @@ public final class RingMaker {
         private List<String> activities;
         private List<String> rebuildMemory;
 
-        MemberMaker(Member member) {
+        MemberMaker(RingMember member) {
             this.member = member;
             version = member.version();
-            up = member.up();
+            up = member.isUp();
             mode = member.mode();
             load = member.load();
             diskFree = member.diskFree();
             activities = member.activities();
-            rebuildMemory = member.rebuildMemory();
+            rebuildMemory = member.streamedKeyspaces();
         }
 
         public MemberMaker version(String text) {
@@ -205,8 +205,8 @@ public final class RingMaker {
             return this;
         }
 
-        Member made() {
-            return new Member(
+        RingMember made() {
+            return new RingMember(
                     member.address(),
                     member.hostId(),
                     member.datacenter(),

@@ -22,17 +22,17 @@ class SoftwareTest {
     })
     void whatIsNoCassandraThatConvoyMovesIsNamed(
             String host, String release, String name, String column, String table, String keyspace, String words) {
-        Software software = new Software(host, release, name, Set.of(column), Set.of(table), Set.of(keyspace));
+        DatabaseIdentity software = new DatabaseIdentity(host, release, name, Set.of(column), Set.of(table), Set.of(keyspace));
 
-        assertThat(software.objection())
+        assertThat(software.findUnsupportedReason())
                 .hasValueSatisfying(objection -> assertThat(objection).contains(words));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"4.0.13", "4.1.10", "5.0.9", "5.0-beta1", "5.0.9-acme"})
     void everyCassandraIsLookedAt(String release) {
-        assertThat(new Software("10.0.0.1", release, "orders", Set.of("key"), Set.of("local"), Set.of("orders"))
-                        .objection())
+        assertThat(new DatabaseIdentity("10.0.0.1", release, "orders", Set.of("key"), Set.of("local"), Set.of("orders"))
+                        .findUnsupportedReason())
                 .isEmpty();
     }
 
@@ -40,10 +40,10 @@ class SoftwareTest {
     void toolsAreKnownByTheirUserOrApplication() {
         KnownTools tools = new KnownTools(List.of("*-reaper", "cassandra-exporter"), List.of("reaper_db"));
 
-        assertThat(tools.include("orders-Reaper", "")).isTrue();
-        assertThat(tools.include("anonymous", "cassandra-exporter")).isTrue();
-        assertThat(tools.include("reaper-reports", "billing")).isFalse();
-        assertThat(tools.own("reaper_db.leader")).isTrue();
-        assertThat(tools.own("orders.reaper_db")).isFalse();
+        assertThat(tools.isTool("orders-Reaper", "")).isTrue();
+        assertThat(tools.isTool("anonymous", "cassandra-exporter")).isTrue();
+        assertThat(tools.isTool("reaper-reports", "billing")).isFalse();
+        assertThat(tools.ownsTable("reaper_db.leader")).isTrue();
+        assertThat(tools.ownsTable("orders.reaper_db")).isFalse();
     }
 }

@@ -36,10 +36,10 @@ import java.util.stream.IntStream;
 public final class TestClusters {
 
     public static final PlanningPolicy POLICY =
-            new PlanningPolicy("convoy_admin", new SecretReference("env:CONVOY_CASSANDRA_PASSWORD"), WorkRates.USUAL);
+            new PlanningPolicy("convoy_admin", new SecretReference("env:CONVOY_CASSANDRA_PASSWORD"), WorkRates.DEFAULT);
 
     /** The usage when no client uses a consistency level that counts replicas in several datacenters. */
-    public static final ClientHabits NO_HABITS = new ClientHabits(Duration.ofMinutes(1), Map.of(), Map.of());
+    public static final ClientConsistencyUsage NO_HABITS = new ClientConsistencyUsage(Duration.ofMinutes(1), Map.of(), Map.of());
 
     private static final Access ACCESS =
             new Access(List.of(new Endpoint("127.0.1.1", 9042)), Optional.empty(), Optional.empty());
@@ -105,8 +105,8 @@ public final class TestClusters {
         return new Datacenter(name, "lab", "local", new NamedNodes(nodes));
     }
 
-    public static Member member(String datacenter, String address, String rack) {
-        return new Member(
+    public static RingMember member(String datacenter, String address, String rack) {
+        return new RingMember(
                 address,
                 "host-" + address,
                 datacenter,
@@ -121,7 +121,7 @@ public final class TestClusters {
                 List.of());
     }
 
-    public static List<Member> members(String datacenter, int net, int count) {
+    public static List<RingMember> members(String datacenter, int net, int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(i -> member(datacenter, "127.0." + net + "." + i, "r" + ((i - 1) % 3 + 1)))
                 .toList();
@@ -157,21 +157,21 @@ public final class TestClusters {
         return ring(members("dc_old", 1, 3), keyspaces());
     }
 
-    public static Topology ring(List<Member> members, List<Keyspace> keyspaces) {
+    public static Topology ring(List<RingMember> members, List<Keyspace> keyspaces) {
         return new Topology(
                 "orders",
                 "Murmur3Partitioner",
                 "GossipingPropertyFileSnitch",
                 members,
                 keyspaces,
-                Map.of("v1", members.stream().map(Member::address).toList()),
+                Map.of("v1", members.stream().map(RingMember::address).toList()),
                 List.of("cassandra", "convoy"),
                 List.of(),
                 NO_HABITS);
     }
 
-    static List<Member> with(List<Member> members, Member another) {
-        List<Member> all = new ArrayList<>(members);
+    static List<RingMember> with(List<RingMember> members, RingMember another) {
+        List<RingMember> all = new ArrayList<>(members);
         all.removeIf(member -> member.address().equals(another.address()));
         all.add(another);
         return all;

@@ -13,8 +13,8 @@ import com.sun.management.OperatingSystemMXBean;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.cassandra.rows.RowComparison;
-import io.convoy.cassandra.rows.Stretch;
-import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
+import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
@@ -61,8 +61,8 @@ class ComparisonBenchmark {
                     new RepairKeyspaceHandler(rig.links()),
                     new RepairKeyspace("system_auth", List.of(OLD.datacenter(), NEW.datacenter())));
             fill(session);
-            CqlNode left = rig.link().cql(OLD.addresses().get(0));
-            CqlNode right = rig.link().cql(NEW.addresses().get(0));
+            CqlNode left = rig.link().cqlNode(OLD.addresses().get(0));
+            CqlNode right = rig.link().cqlNode(NEW.addresses().get(0));
             for (int round = 0; round < ROUNDS; round++) {
                 tell("read", () -> read(left));
                 tell("compared", () -> compare(left, right));
@@ -103,9 +103,9 @@ class ComparisonBenchmark {
 
     private static long compare(CqlNode left, CqlNode right) {
         RowComparison comparison = RowComparison.of(left, "pace", "lines").orElseThrow();
-        StretchProgress progress = comparison.advance(
-                StretchProgress.notBegun(),
-                new Stretch(Long.MIN_VALUE, Long.MAX_VALUE),
+        SubrangeProgress progress = comparison.advance(
+                SubrangeProgress.notStarted(),
+                new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE),
                 left,
                 right,
                 Instant.now(),

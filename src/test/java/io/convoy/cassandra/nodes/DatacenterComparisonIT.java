@@ -9,8 +9,8 @@ import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.marks.HeldMarks;
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.cassandra.rows.RowComparison;
-import io.convoy.cassandra.rows.Stretch;
-import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
+import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.execution.run.Outcome;
@@ -85,17 +85,17 @@ class DatacenterComparisonIT {
     @Test
     @Order(0)
     void aPartitionThatIsLeftInItsMidstIsGoneOnWithBehindItsLastRow() {
-        CqlNode left = rig.link().cql(OLD.addresses().get(0));
-        CqlNode right = rig.link().cql(NEW.addresses().get(0));
+        CqlNode left = rig.link().cqlNode(OLD.addresses().get(0));
+        CqlNode right = rig.link().cqlNode(NEW.addresses().get(0));
         RowComparison comparison =
                 RowComparison.of(left, BusyTables.KEYSPACE, "lines").orElseThrow();
-        Stretch ring = new Stretch(Long.MIN_VALUE, Long.MAX_VALUE);
-        StretchProgress progress = StretchProgress.notBegun();
+        TokenSubrange ring = new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE);
+        SubrangeProgress progress = SubrangeProgress.notStarted();
         while (!progress.ended() && progress.failures() == 0) {
             progress = comparison.advance(progress, ring, left, right, Instant.now(), System.nanoTime());
         }
 
-        assertThat(progress.trouble()).isEmpty();
+        assertThat(progress.lastFailure()).isEmpty();
         assertThat(progress.isEqual()).isTrue();
         assertThat(progress.rows()).isEqualTo(BusyTables.PARTITIONS * BusyTables.ROWS);
     }

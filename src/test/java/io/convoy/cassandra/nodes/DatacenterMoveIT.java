@@ -15,24 +15,24 @@ import io.convoy.cassandra.clients.ClientProofs;
 import io.convoy.cassandra.guards.FastClock;
 import io.convoy.cassandra.leases.HeldLeases;
 import io.convoy.cassandra.leases.LimitsOfNodes;
-import io.convoy.cassandra.leases.SendingPace;
+import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.link.DamagedFile;
 import io.convoy.cassandra.link.MovedTables;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.marks.HeldMarks;
-import io.convoy.cassandra.model.Allowance;
-import io.convoy.cassandra.model.CrossingLevel;
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
+import io.convoy.cassandra.model.CrossDatacenterLevel;
 import io.convoy.cassandra.model.KnownTools;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.rebuild.CheckFilesHandler;
-import io.convoy.cassandra.rebuild.ForgetRebuildHandler;
+import io.convoy.cassandra.rebuild.ClearRebuildHistoryHandler;
 import io.convoy.cassandra.rebuild.RebuildHandler;
 import io.convoy.cassandra.rebuild.RebuildSettings;
 import io.convoy.cassandra.ring.Ring;
@@ -149,11 +149,11 @@ class DatacenterMoveIT {
     @Order(0)
     void whatASecondDatacenterWouldBreakIsSeenBefore() {
         rig.link()
-                .anyCql()
-                .change("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
-        rig.link().anyCql().change("CREATE TABLE shop.t (id int PRIMARY KEY)");
+                .connectToAnyNode()
+                .executeSchemaChange("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
+        rig.link().connectToAnyNode().executeSchemaChange("CREATE TABLE shop.t (id int PRIMARY KEY)");
         TopologyObserver observer = new TopologyObserver(rig.links());
-        assertThat(observer.observe(rig.cluster()).habits().isKnown()).isFalse();
+        assertThat(observer.observe(rig.cluster()).clientUsage().isKnown()).isFalse();
 
         try (CqlSession client = TestCql.open(TestLab.operator())) {
             Topology seen = await().atMost(Duration.ofMinutes(2))
@@ -169,13 +169,13 @@ class DatacenterMoveIT {
                                                 .setSerialConsistencyLevel(LOCAL_SERIAL));
                                 return observer.observe(rig.cluster());
                             },
-                            topology -> topology.habits().isKnown());
+                            topology -> topology.clientUsage().isKnown());
 
-            assertThat(Arrays.stream(CrossingLevel.values())
-                            .filter(level -> !seen.habits().perMinute(level).isEmpty()))
+            assertThat(Arrays.stream(CrossDatacenterLevel.values())
+                            .filter(level -> !seen.clientUsage().requestsPerMinute(level).isEmpty()))
                     .as("levels of clients, and none of Cassandra's own")
-                    .containsExactly(CrossingLevel.QUORUM);
-            assertThat(new PreflightChecks(TestClusters.POLICY).judge(seen, TestClusters.orders()))
+                    .containsExactly(CrossDatacenterLevel.QUORUM);
+            assertThat(new PreflightChecks(TestClusters.POLICY).collectFindings(seen, TestClusters.orders()))
                     .filteredOn(finding -> List.of("clients", "keyspace shop").contains(finding.subject()))
                     .extracting(finding -> finding.severity() + " " + finding.message())
                     .satisfiesExactlyInAnyOrder(
@@ -189,7 +189,7 @@ class DatacenterMoveIT {
                             new FinishTransactions(List.of(OLD), List.of("shop"))))
                     .containsExactly("No lightweight transaction was left half done in 1 keyspace: shop");
         } finally {
-            rig.link().anyCql().change("DROP KEYSPACE shop");
+            rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE shop");
         }
     }
 
@@ -200,7 +200,7 @@ class DatacenterMoveIT {
                 "orders-3", RACK, Optional.of(source.addresses().get(2)), Optional.empty(), Optional.empty());
 
         Optional<Outcome> obstacle = new RingMembership(rig.links())
-                .obstacle(
+                .findRingObstacle(
                         rig.cluster(),
                         JsonNotes.empty(),
                         new RetireNodes("us-east-1", "cassandra", "5.0.9", List.of(node)),
@@ -240,13 +240,13 @@ class DatacenterMoveIT {
         MovedTables.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3, NEW, 3)));
 
         Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
-        assertThat(topology.in(NEW))
+        assertThat(topology.membersIn(NEW))
                 .hasSize(3)
-                .allMatch(member -> member.up() && member.mode().equals("NORMAL"));
+                .allMatch(member -> member.isUp() && member.mode().equals("NORMAL"));
         assertThat(topology.schemaVersions()).hasSize(1);
         assertThat(topology.superusers()).contains(MoveRig.OWN_ROLE);
-        assertThat(rig.link().anyCql().login().user()).isEqualTo(MoveRig.OWN_ROLE);
-        assertThat(new CassandraStatusProbe(rig.links()).probe(rig.cluster()))
+        assertThat(rig.link().connectToAnyNode().login().user()).isEqualTo(MoveRig.OWN_ROLE);
+        assertThat(new CassandraStatusProbe(rig.links()).observeNodes(rig.cluster()))
                 .hasSize(6)
                 .allMatch(ObservedNode::fullyAvailable);
         assertThat(Objects.requireNonNull(foreseen).changes()).isEmpty();
@@ -304,24 +304,24 @@ class DatacenterMoveIT {
     @Order(2)
     void ownershipIsComputedAsCassandraDoes() {
         Map<String, String> racks = target.addresses().stream().collect(Collectors.toMap(node -> node, node -> RACK));
-        Map<String, List<Long>> tokens = Ring.readTokens(rig.link().anyCql());
+        Map<String, List<Long>> tokens = Ring.readTokens(rig.link().connectToAnyNode());
         TreeMap<Long, String> ring = new TreeMap<>();
         racks.keySet()
                 .forEach(node -> Objects.requireNonNull(tokens.get(node)).forEach(token -> ring.put(token, node)));
         rig.link()
-                .anyCql()
-                .change("CREATE KEYSPACE halves WITH replication = {'class': 'NetworkTopologyStrategy', '" + NEW
+                .connectToAnyNode()
+                .executeSchemaChange("CREATE KEYSPACE halves WITH replication = {'class': 'NetworkTopologyStrategy', '" + NEW
                         + "': 2}");
         Map<?, ?> reported = (Map<?, ?>) rig.link()
                 .jmxNode(source.addresses().get(0))
-                .ask(beans -> beans.invoke(
-                        StorageService.bean("org.apache.cassandra.db:type=StorageService"),
+                .call(beans -> beans.invoke(
+                        StorageService.toObjectName("org.apache.cassandra.db:type=StorageService"),
                         "effectiveOwnershipWithPort",
                         new Object[] {"halves"},
                         new String[] {String.class.getName()}));
-        rig.link().anyCql().change("DROP KEYSPACE halves");
+        rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE halves");
 
-        assertThat(TokenOwnership.shares(ring, racks, 2)).hasSize(3).allSatisfy((node, share) -> assertThat(
+        assertThat(TokenOwnership.computeShares(ring, racks, 2)).hasSize(3).allSatisfy((node, share) -> assertThat(
                         reported.entrySet().stream()
                                 .filter(entry -> entry.getKey().toString().endsWith(node + ":7000"))
                                 .map(entry -> ((Number) entry.getValue()).doubleValue()))
@@ -337,14 +337,14 @@ class DatacenterMoveIT {
     @Order(2)
     void aRoleThatIsLimitedToTheOldDatacenterGetsTheNewOneAndLosesItAgain() {
         rig.link()
-                .anyCql()
-                .change("CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
+                .connectToAnyNode()
+                .executeSchemaChange("CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
                         + OLD + "'}");
         ClientRoute billing = new ClientRoute(target.addresses(), NEW, "billing", "monthly");
         assertThatThrownBy(() -> TestCql.open(billing).close())
                 .hasStackTraceContaining("do not have access to this datacenter");
         assertThat(new PreflightChecks(TestClusters.POLICY)
-                        .judge(new TopologyObserver(rig.links()).observe(rig.cluster()), TestClusters.orders()))
+                        .collectFindings(new TopologyObserver(rig.links()).observe(rig.cluster()), TestClusters.orders()))
                 .anyMatch(finding -> finding.subject().equals("role billing"));
 
         rig.complete(new ExtendRolesHandler(rig.links()), new ExtendRoles(OLD, NEW));
@@ -359,7 +359,7 @@ class DatacenterMoveIT {
                 .singleElement()
                 .asString()
                 .endsWith("{billing=[" + OLD + "]}");
-        rig.link().anyCql().change("DROP ROLE billing");
+        rig.link().connectToAnyNode().executeSchemaChange("DROP ROLE billing");
     }
 
     @Test
@@ -488,7 +488,7 @@ class DatacenterMoveIT {
         }
         assertThat(streams.all().stream()
                         .filter(stream -> stream.peers().equals(running.peers()))
-                        .filter(stream -> !stream.began().isBefore(running.began())))
+                        .filter(stream -> !stream.startedAt().isBefore(running.startedAt())))
                 .as("the stream that ran was followed, not begun again")
                 .extracting(StreamPlan::id)
                 .containsExactly(running.id());
@@ -506,7 +506,7 @@ class DatacenterMoveIT {
         assertThat(rig.ownIds("scattered.t", target.addresses().get(0))).hasSize(MovedTables.ROWS_IN_FILES);
         assertThat(target.addresses().stream().flatMap(node -> new RebuildStreams(rig, node).all().stream()))
                 .anyMatch(stream -> stream.peers().size() > 1);
-        rig.link().anyCql().change("DROP KEYSPACE scattered");
+        rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE scattered");
     }
 
     @Test
@@ -555,7 +555,7 @@ class DatacenterMoveIT {
                 .singleElement()
                 .asString()
                 .startsWith("All files of 1 keyspace on 3 nodes of " + OLD);
-        rig.link().anyCql().change("DROP KEYSPACE damaged");
+        rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE damaged");
     }
 
     @Test
@@ -567,20 +567,20 @@ class DatacenterMoveIT {
         List<Map<String, Double>> meanwhile = new ArrayList<>();
         // One that has not seen clients wait in an earlier test, and so does not slow down.
         try (MoveRig convoy = new MoveRig(TestLab.CLUSTER, source.addresses())) {
-            SendingPace watched = new SendingPace(LEASES, convoy.links()) {
+            RebuildStreamThrottle watched = new RebuildStreamThrottle(LEASES, convoy.links()) {
                 @Override
-                public void keep(
+                public void applyLimits(
                         Cluster cluster,
                         RunId run,
                         Collection<String> nodes,
                         Optional<Long> bytesPerSecond,
-                        Allowance allowance) {
-                    super.keep(cluster, run, nodes, bytesPerSecond, allowance);
+                        AdaptiveConcurrencyLimit allowance) {
+                    super.applyLimits(cluster, run, nodes, bytesPerSecond, allowance);
                     meanwhile.add(LimitsOfNodes.of(rig, source.addresses()));
                 }
             };
 
-            convoy.complete(new RebuildHandler(convoy.links(), RebuildSettings.USUAL, watched), step);
+            convoy.complete(new RebuildHandler(convoy.links(), RebuildSettings.DEFAULT, watched), step);
         }
 
         assertThat(meanwhile).anySatisfy(limits -> assertThat(limits)
@@ -588,14 +588,14 @@ class DatacenterMoveIT {
                 .containsEntry(
                         source.addresses().get(1) + " EntireSSTableInterDCStreamThroughputMebibytesPerSec", 7.0));
         assertThat(LimitsOfNodes.of(rig, source.addresses())).isEqualTo(before);
-        assertThat(LEASES.of(rig.cluster().name())).isEmpty();
+        assertThat(LEASES.listLeases(rig.cluster().name())).isEmpty();
     }
 
     @Test
     @Order(9)
     void guardrailsKeepTablesOnEveryNodeAndAreGivenBack() {
         CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.links());
-        List<NodeGuardrails> before = guard.look(rig.cluster());
+        List<NodeGuardrails> before = guard.readGuardrails(rig.cluster());
 
         assertThat(guard.enforce(rig.cluster())).hasSize(6).allMatch(NodeGuardrails::enforced);
         assertThat(asApplication("DROP TABLE stale.t")).contains("not allowed");
@@ -604,7 +604,7 @@ class DatacenterMoveIT {
                 before.stream().flatMap(node -> node.settings().stream()).toList();
 
         assertThat(guard.restore(rig.cluster(), originals)).noneMatch(NodeGuardrails::enforced);
-        assertThat(guard.look(rig.cluster())).isEqualTo(before);
+        assertThat(guard.readGuardrails(rig.cluster())).isEqualTo(before);
     }
 
     @Test
@@ -644,7 +644,7 @@ class DatacenterMoveIT {
     private static void rebuildBehindTheFreeze(String keyspace, String statement) {
         throttle(1);
         CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.links());
-        List<NodeGuardrails.GuardrailSetting> originals = guard.look(rig.cluster()).stream()
+        List<NodeGuardrails.GuardrailSetting> originals = guard.readGuardrails(rig.cluster()).stream()
                 .flatMap(node -> node.settings().stream())
                 .toList();
         guard.enforce(rig.cluster());
@@ -689,9 +689,9 @@ class DatacenterMoveIT {
     @Test
     @Order(13)
     void theDatacenterLeavesAgain() {
-        rig.complete(new ForgetRebuildHandler(rig.links()), new ForgetRebuild(NEW));
+        rig.complete(new ClearRebuildHistoryHandler(rig.links()), new ForgetRebuild(NEW));
         target.addresses()
-                .forEach(address -> assertThat(new NodeViews(rig.link().cql(address)).rebuildMemory())
+                .forEach(address -> assertThat(new NodeLocalTables(rig.link().cqlNode(address)).readAvailableRanges())
                         .isEmpty());
         MovedTables.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3)));
         replicate("system_auth", Map.of(OLD, 3, NEW, 1));
@@ -709,7 +709,7 @@ class DatacenterMoveIT {
         rig.complete(new DropSuperuserHandler(rig.links()), new DropSuperuser(MoveRig.OWN_ROLE));
 
         Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
-        assertThat(topology.members()).extracting(Member::datacenter).containsOnly(OLD);
+        assertThat(topology.members()).extracting(RingMember::datacenter).containsOnly(OLD);
         assertThat(topology.superusers()).doesNotContain(MoveRig.OWN_ROLE);
     }
 
@@ -747,7 +747,7 @@ class DatacenterMoveIT {
     }
 
     private static RebuildHandler rebuildHandler(MoveRig convoy) {
-        return new RebuildHandler(convoy.links(), RebuildSettings.USUAL, new SendingPace(LEASES, convoy.links()));
+        return new RebuildHandler(convoy.links(), RebuildSettings.DEFAULT, new RebuildStreamThrottle(LEASES, convoy.links()));
     }
 
     private static VerifyDatacenterHandler verifyHandler() {
@@ -770,7 +770,7 @@ class DatacenterMoveIT {
 
     private static NodeLifecycle lifecycle(String address) {
         return new CassandraStatusProbe(rig.links())
-                .probe(rig.cluster()).stream()
+                .observeNodes(rig.cluster()).stream()
                         .filter(node -> node.address().equals(address))
                         .findFirst()
                         .orElseThrow()

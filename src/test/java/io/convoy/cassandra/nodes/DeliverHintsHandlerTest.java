@@ -2,8 +2,8 @@ package io.convoy.cassandra.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.link.NodeAnswers;
-import io.convoy.cassandra.nodes.DeliverHintsHandler.Quiet;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.nodes.DeliverHintsHandler.QuietPeriod;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepMemory;
 import java.time.Instant;
@@ -17,14 +17,14 @@ class DeliverHintsHandlerTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
-    private final StepMemory<Quiet> memory = new StepMemory<>(Optional.empty());
+    private final StepMemory<QuietPeriod> memory = new StepMemory<>(Optional.empty());
 
     @Test
     void hintsThatAreLeftNodesThatAreSilentAndNodesThatAreDownAreNamed() {
-        NodeAnswers<Set<String>> hints =
-                new NodeAnswers<>(Map.of("127.0.1.1", Set.of("127.0.2.2")), Map.of("127.0.1.2", "no answer"));
+        NodeResponses<Set<String>> hints =
+                new NodeResponses<>(Map.of("127.0.1.1", Set.of("127.0.2.2")), Map.of("127.0.1.2", "no answer"));
 
-        assertThat(DeliverHintsHandler.obstacles(hints, List.of("127.0.2.3")))
+        assertThat(DeliverHintsHandler.listObstacles(hints, List.of("127.0.2.3")))
                 .containsExactly(
                         "127.0.1.1 still holds hints for 127.0.2.2",
                         "127.0.1.2 does not say whether it holds any (no answer)",
@@ -57,17 +57,17 @@ class DeliverHintsHandlerTest {
 
     @Test
     void aRollbackDeliversWhatItCanAndWaitsForNoDeadNode() {
-        NodeAnswers<Set<String>> some = new NodeAnswers<>(
+        NodeResponses<Set<String>> some = new NodeResponses<>(
                 Map.of("127.0.2.1", Set.of("127.0.1.1", "127.0.1.2")), Map.of("127.0.2.3", "no answer"));
-        NodeAnswers<Set<String>> left =
-                new NodeAnswers<>(Map.of("127.0.2.1", Set.of("127.0.1.2")), Map.of("127.0.2.3", "no answer"));
+        NodeResponses<Set<String>> left =
+                new NodeResponses<>(Map.of("127.0.2.1", Set.of("127.0.1.2")), Map.of("127.0.2.3", "no answer"));
         List<String> down = List.of("127.0.1.2", "127.0.2.3");
 
-        assertThat(DeliverHintsHandler.goBack(some, down, memory, NOON).toString())
+        assertThat(DeliverHintsHandler.evaluateRollback(some, down, memory, NOON).toString())
                 .contains("127.0.2.1 still holds hints for 127.0.1.1")
                 .doesNotContain("127.0.1.2", "127.0.2.3");
-        DeliverHintsHandler.goBack(left, down, memory, NOON);
-        assertThat(DeliverHintsHandler.goBack(left, down, memory, NOON.plusSeconds(15)))
+        DeliverHintsHandler.evaluateRollback(left, down, memory, NOON);
+        assertThat(DeliverHintsHandler.evaluateRollback(left, down, memory, NOON.plusSeconds(15)))
                 .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                         .singleElement()
                         .asString()
@@ -75,6 +75,6 @@ class DeliverHintsHandlerTest {
     }
 
     private Outcome judge(List<String> obstacles, int second) {
-        return DeliverHintsHandler.judge(obstacles, memory, NOON.plusSeconds(second));
+        return DeliverHintsHandler.evaluateQuietPeriod(obstacles, memory, NOON.plusSeconds(second));
     }
 }

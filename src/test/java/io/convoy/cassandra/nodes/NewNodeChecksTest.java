@@ -4,9 +4,9 @@ import static io.convoy.cassandra.settings.TestSettings.open;
 import static io.convoy.cassandra.settings.TestSettings.secured;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.nodes.CheckSeedsHandler.Startup;
+import io.convoy.cassandra.nodes.CheckSeedsHandler.StartupSettings;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.settings.EffectiveSettings;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NewNodeChecksTest {
 
     private static final Map<String, String> PLANNED = Map.of("num_tokens", "16");
-    private static final Acceptance UNANSWERED = new Acceptance(Optional.empty(), "./convoy answer orders STEP");
+    private static final OperatorAcceptance UNANSWERED = new OperatorAcceptance(Optional.empty(), "./convoy answer orders STEP");
     private static final List<Peer> RING = List.of(peer("10.0.2.1", "new"), peer("10.0.2.2", "new"));
 
     @ParameterizedTest
@@ -88,41 +88,41 @@ class NewNodeChecksTest {
         Map<String, String> racks = Map.of("a", "r1", "b", "r1");
         Map<String, List<Long>> skewed = Map.of("a", List.of(0L), "b", List.of(1L << 62));
 
-        assertThat(reason(CheckOwnershipHandler.judge(step, racks, skewed, UNANSWERED)))
+        assertThat(reason(CheckOwnershipHandler.evaluateOwnership(step, racks, skewed, UNANSWERED)))
                 .contains("from 25.0 % to 75.0 % (a)", UNANSWERED.command());
-        assertThat(evidence(CheckOwnershipHandler.judge(step, racks, skewed, answered("large disks"))))
+        assertThat(evidence(CheckOwnershipHandler.evaluateOwnership(step, racks, skewed, answered("large disks"))))
                 .contains("The imbalance was accepted: large disks");
-        assertThat(CheckOwnershipHandler.judge(
+        assertThat(CheckOwnershipHandler.evaluateOwnership(
                         step, racks, Map.of("a", List.of(0L), "b", List.of(Long.MAX_VALUE)), UNANSWERED))
                 .isInstanceOf(Outcome.Done.class);
-        assertThat(CheckOwnershipHandler.judge(step, racks, Map.of("a", List.of(0L)), UNANSWERED))
+        assertThat(CheckOwnershipHandler.evaluateOwnership(step, racks, Map.of("a", List.of(0L)), UNANSWERED))
                 .isInstanceOf(Outcome.Waiting.class);
     }
 
     @Test
     void aNodeWithoutASeedInTheRingWaitsForTheOperator() {
-        NodeAnswers<Startup> nodes = new NodeAnswers<>(
+        NodeResponses<StartupSettings> nodes = new NodeResponses<>(
                 Map.of(
                         "10.0.2.1",
-                        new Startup(Set.of("10.0.1.1"), true),
+                        new StartupSettings(Set.of("10.0.1.1"), true),
                         "10.0.2.2",
-                        new Startup(Set.of("10.0.2.1"), true)),
+                        new StartupSettings(Set.of("10.0.2.1"), true)),
                 Map.of());
 
-        assertThat(CheckSeedsHandler.judge(RING, nodes, UNANSWERED))
+        assertThat(CheckSeedsHandler.evaluateSeeds(RING, nodes, UNANSWERED))
                 .isInstanceOfSatisfying(Outcome.NeedsOperator.class, wait -> assertThat(
                                 wait.request().instructions().get(0))
                         .startsWith("On 10.0.2.1, set seed_provider's seeds to \"10.0.2.1,10.0.2.2\""));
-        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, answered("tomorrow"))))
+        assertThat(evidence(CheckSeedsHandler.evaluateSeeds(RING, nodes, answered("tomorrow"))))
                 .anyMatch(line -> line.endsWith("tomorrow"));
     }
 
     @Test
     void leftoversThatDoNoHarmYetAreFollowUps() {
-        NodeAnswers<Startup> nodes = new NodeAnswers<>(
-                Map.of("10.0.2.1", new Startup(Set.of("10.0.1.1", "10.0.2.1"), false)), Map.of("10.0.2.2", "no route"));
+        NodeResponses<StartupSettings> nodes = new NodeResponses<>(
+                Map.of("10.0.2.1", new StartupSettings(Set.of("10.0.1.1", "10.0.2.1"), false)), Map.of("10.0.2.2", "no route"));
 
-        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, UNANSWERED)))
+        assertThat(evidence(CheckSeedsHandler.evaluateSeeds(RING, nodes, UNANSWERED)))
                 .anyMatch(line -> line.startsWith("Follow-up: the seeds of 10.0.2.1"))
                 .anyMatch(line -> line.startsWith("Follow-up: 10.0.2.1 started with auto_bootstrap: false"))
                 .contains("Not checked on 10.0.2.2: no route");
@@ -132,9 +132,9 @@ class NewNodeChecksTest {
     void rolesLoseDatacentersThatHaveLeftBecauseCassandraRefusesTheirNames() {
         Map<String, Set<String>> limits = Map.of("billing", Set.of("old", "gone"), "done", Set.of("old", "new"));
 
-        assertThat(RoleAccess.changes(limits, Set.of("old", "new"), "new", true))
+        assertThat(RoleAccess.computeChanges(limits, Set.of("old", "new"), "new", true))
                 .isEqualTo(Map.of("billing", Set.of("old", "new")));
-        assertThat(RoleAccess.changes(limits, Set.of("old", "new"), "new", false))
+        assertThat(RoleAccess.computeChanges(limits, Set.of("old", "new"), "new", false))
                 .isEqualTo(Map.of("done", Set.of("old")));
     }
 
@@ -144,24 +144,24 @@ class NewNodeChecksTest {
         Function<String, Ring> ring =
                 datacenter -> new Ring("orders", "Murmur3Partitioner", List.of(peer("127.0.2.1", datacenter)), "");
 
-        assertThat(JoinDatacenterHandler.wrongDatacenter(step, TestClusters.orders(), ring.apply("dc_old")))
+        assertThat(JoinDatacenterHandler.findWrongDatacenter(step, TestClusters.orders(), ring.apply("dc_old")))
                 .get()
                 .asString()
                 .startsWith("Node 127.0.2.1 has joined datacenter dc_old, expected dc_new");
-        assertThat(JoinDatacenterHandler.wrongDatacenter(step, TestClusters.orders(), ring.apply("unknown")))
+        assertThat(JoinDatacenterHandler.findWrongDatacenter(step, TestClusters.orders(), ring.apply("unknown")))
                 .isEmpty();
     }
 
     private static Outcome verify(
             EffectiveSettings source, Map<String, String> chosen, Optional<EffectiveSettings> node) {
-        SettingsVerdict verdict =
-                new SettingsVerdict(new VerifySettings("new", "old", PLANNED, chosen, node.isEmpty()), source);
-        verdict.add("new-1", node);
+        NewNodeSettingsCheck verdict =
+                new NewNodeSettingsCheck(new VerifySettings("new", "old", PLANNED, chosen, node.isEmpty()), source);
+        verdict.addNode("new-1", node);
         return verdict.outcome();
     }
 
-    private static Acceptance answered(String reason) {
-        return new Acceptance(Optional.of(reason), UNANSWERED.command());
+    private static OperatorAcceptance answered(String reason) {
+        return new OperatorAcceptance(Optional.of(reason), UNANSWERED.command());
     }
 
     private static String reason(Outcome outcome) {

@@ -16,13 +16,13 @@ class NodeDepartureTest {
 
     @Test
     void aFailedDecommissionIsReportedAndTheNextAttemptAsksAgain() {
-        assertThat(resume(true).failed()).isFalse();
-        assertThat(resume(true).failed()).isFalse();
+        assertThat(resume(true).hasFailed()).isFalse();
+        assertThat(resume(true).hasFailed()).isFalse();
         assertThat(calls).hasSize(1);
 
         calls.get(0).complete(Optional.of("Stream failed"));
-        assertThat(resume(false).failed()).isTrue();
-        assertThat(resume(true).failed()).isFalse();
+        assertThat(resume(false).hasFailed()).isTrue();
+        assertThat(resume(true).hasFailed()).isFalse();
         assertThat(calls).hasSize(2);
     }
 
@@ -31,11 +31,11 @@ class NodeDepartureTest {
         resume(true);
         calls.get(0).complete(Optional.of("Node is still decommissioning. Check nodetool netstats."));
 
-        assertThat(resume(false).failed()).isFalse();
+        assertThat(resume(false).hasFailed()).isFalse();
     }
 
-    private NodeDeparture.State resume(boolean retry) {
-        return departure.resume("10.0.0.1", retry, () -> {
+    private NodeDeparture.DepartureState resume(boolean retry) {
+        return departure.resumeDecommission("10.0.0.1", retry, () -> {
             calls.add(new CompletableFuture<>());
             return calls.get(calls.size() - 1);
         });

@@ -46,7 +46,7 @@ class RingMembershipTest {
         Optional<String> known = Optional.of(address).filter(text -> !text.isEmpty());
         PlannedNode node = new PlannedNode("orders-1", "r1", known, Optional.empty(), Optional.empty());
         RetireNodes step = new RetireNodes("us-east-1", "cassandra", "5.0.9", List.of(node));
-        return RingMembership.members(RING, step, hostIds).stream()
+        return RingMembership.findMembersInRing(RING, step, hostIds).stream()
                 .map(Peer::address)
                 .toList();
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.convoy.cassandra.leases.HeldLeases;
-import io.convoy.cassandra.leases.SendingPace;
+import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.link.MovedTables;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.model.OwnedRange;
@@ -67,9 +67,9 @@ class StaleReplicasBenchmark {
         } else if (keyspace.startsWith("position")) {
             byPosition(keyspace);
         } else {
-            SendingPace pace = new SendingPace(new HeldLeases(), rig.links());
+            RebuildStreamThrottle pace = new RebuildStreamThrottle(new HeldLeases(), rig.links());
             rig.complete(
-                    new RebuildHandler(rig.links(), RebuildSettings.USUAL, pace),
+                    new RebuildHandler(rig.links(), RebuildSettings.DEFAULT, pace),
                     new RebuildDatacenter(NEW, OLD, List.of(keyspace), 3));
         }
     }
@@ -79,7 +79,7 @@ class StaleReplicasBenchmark {
      * and so on.
      */
     private void byPosition(String keyspace) throws Exception {
-        for (OwnedRange owned : node(source.addresses().get(0)).ranges(keyspace)) {
+        for (OwnedRange owned : node(source.addresses().get(0)).readRanges(keyspace)) {
             List<String> from = owned.replicas().stream()
                     .filter(source.addresses()::contains)
                     .toList();
@@ -88,9 +88,9 @@ class StaleReplicasBenchmark {
                     .toList();
             for (int place = 0; place < to.size(); place++) {
                 // Cassandra 5.0 aborts the next call unless the rebuild history is cleared.
-                new NodeViews(rig.link().cql(to.get(place))).forgetRebuild(keyspace);
+                new NodeLocalTables(rig.link().cqlNode(to.get(place))).deleteAvailableRanges(keyspace);
                 assertThat(node(to.get(place))
-                                .beginRebuild(OLD, keyspace, List.of(owned.range()), from.get(place % from.size()))
+                                .startRebuild(OLD, keyspace, List.of(owned.range()), from.get(place % from.size()))
                                 .get())
                         .isEmpty();
             }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.ReplicationModel;
 import io.convoy.cassandra.model.RingMaker;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.preflight.ClusterMigration;
+import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.plan.form.PlanSerializer;
@@ -54,7 +54,7 @@ public class AddDatacenterPlanTest {
                 TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 3)),
                 TestClusters.keyspace("shop", TestClusters.perDatacenter("dc_old", 5)));
         List<Keyspace> nothing = List.of(TestClusters.keyspace("system_auth", TestClusters.simple(1)));
-        List<Member> twoDatacenters = new ArrayList<>(TestClusters.members("dc_old", 1, 3));
+        List<RingMember> twoDatacenters = new ArrayList<>(TestClusters.members("dc_old", 1, 3));
         twoDatacenters.addAll(TestClusters.members("dc_old2", 3, 2));
         List<Keyspace> inTwo = List.of(
                 TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 3, "dc_old2", 2)),
@@ -174,7 +174,7 @@ public class AddDatacenterPlanTest {
     @Test
     void anIdleClustersFactsAndPlanStayTheSameWhileItsDataGrowsALittleAndTablesComeAndGo() {
         Topology before = TestClusters.ring();
-        List<Member> grown = before.members().stream()
+        List<RingMember> grown = before.members().stream()
                 .map(member -> withLoad(member, member.load().bytes() + 1_000_000))
                 .toList();
         List<Keyspace> busy = before.keyspaces().stream()
@@ -380,7 +380,7 @@ public class AddDatacenterPlanTest {
     void aDatacenterThatReplacesNoneIsOnlyAdded() {
         CassandraCluster cluster = TestClusters.orders(TestClusters.target(3, Optional.empty()));
 
-        ChangePlan plan = planner().of("acme", cluster, Optional.of(TestClusters.ring()));
+        ChangePlan plan = planner().buildPlan("acme", cluster, Optional.of(TestClusters.ring()));
 
         assertThat(plan.pointOfNoReturn()).isEmpty();
         assertThat(plan.steps()).noneMatch(step -> step.apply() instanceof DecommissionNode);
@@ -389,7 +389,7 @@ public class AddDatacenterPlanTest {
 
     @Test
     void withoutALookAtTheRingThePlanIsABlockedSketch() {
-        ChangePlan plan = planner().of("acme", TestClusters.orders(), Optional.empty());
+        ChangePlan plan = planner().buildPlan("acme", TestClusters.orders(), Optional.empty());
 
         assertThat(plan.isBlocked()).isTrue();
         assertThat(plan.findings().get(0).message())
@@ -405,9 +405,9 @@ public class AddDatacenterPlanTest {
     @Test
     void aSketchSaysWhyNobodyCouldLook() {
         ChangePlan plan = planner()
-                .of(
+                .buildPlan(
                         "acme",
-                        ClusterMigration.unobserved(
+                        CassandraClusterMigration.ofUnobserved(
                                 TestClusters.orders(), Optional.of("The secret env:ORDERS is not set")));
 
         assertThat(plan.findings().get(0).message())
@@ -419,7 +419,7 @@ public class AddDatacenterPlanTest {
         CassandraCluster hidden =
                 TestClusters.orders(List.of(TestClusters.target(3, Optional.of("dc_old"))), Map.of(), Optional.empty());
 
-        ChangePlan plan = planner().of("acme", hidden, Optional.empty());
+        ChangePlan plan = planner().buildPlan("acme", hidden, Optional.empty());
 
         assertThat(plan.findings().get(0).message()).contains("the inventory does not say how to reach it");
     }
@@ -428,7 +428,7 @@ public class AddDatacenterPlanTest {
     void aTargetWithoutADatacenterIsRefused() {
         CassandraCluster cluster = TestClusters.orders(List.of(), Map.of(), Optional.empty());
 
-        assertThatThrownBy(() -> planner().of("acme", cluster, Optional.empty()))
+        assertThatThrownBy(() -> planner().buildPlan("acme", cluster, Optional.empty()))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("its target names no datacenter");
     }
@@ -445,12 +445,12 @@ public class AddDatacenterPlanTest {
         assertThat(words).hasSameSizeAs(ids);
     }
 
-    private static AddDatacenterPlan planner() {
-        return new AddDatacenterPlan(TestClusters.POLICY);
+    private static AddDatacenterPlanBuilder planner() {
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY);
     }
 
     private static ChangePlan plan(Topology ring) {
-        return planner().of("acme", TestClusters.orders(), Optional.of(ring));
+        return planner().buildPlan("acme", TestClusters.orders(), Optional.of(ring));
     }
 
     private static PlannedStep ending(ChangePlan plan, String word) {
@@ -472,7 +472,7 @@ public class AddDatacenterPlanTest {
     }
 
     private static Topology shuffled(Topology ring, Random random) {
-        List<Member> members = new ArrayList<>(ring.members());
+        List<RingMember> members = new ArrayList<>(ring.members());
         Collections.shuffle(members, random);
         List<Keyspace> keyspaces = new ArrayList<>(ring.keyspaces());
         Collections.shuffle(keyspaces, random);
@@ -487,26 +487,26 @@ public class AddDatacenterPlanTest {
                 ring.schemaVersions(),
                 superusers,
                 ring.clients(),
-                ring.habits(),
-                ring.data(),
+                ring.clientUsage(),
+                ring.sizeByKeyspace(),
                 ring.streamLimit(),
-                ring.wholeFiles(),
+                ring.streamsEntireSstables(),
                 ring.configuration());
     }
 
-    private static Member withLoad(Member member, long bytes) {
-        return new Member(
+    private static RingMember withLoad(RingMember member, long bytes) {
+        return new RingMember(
                 member.address(),
                 member.hostId(),
                 member.datacenter(),
                 member.rack(),
                 member.version(),
-                member.up(),
+                member.isUp(),
                 member.mode(),
                 member.tokens(),
                 new io.convoy.base.ByteSize(bytes),
                 member.diskFree(),
                 member.activities(),
-                member.rebuildMemory());
+                member.streamedKeyspaces());
     }
 }

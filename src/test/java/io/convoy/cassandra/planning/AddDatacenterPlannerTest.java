@@ -3,7 +3,7 @@ package io.convoy.cassandra.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.SecretReference;
-import io.convoy.cassandra.link.Credentials;
+import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.model.RingMaker;
 import io.convoy.cassandra.model.TestClusters;
@@ -30,7 +30,7 @@ class AddDatacenterPlannerTest {
 
     @Test
     void itPlansForTheRingThatItSees() {
-        ChangePlan plan = planner(cluster -> TestClusters.ring()).plan("acme", TestClusters.orders());
+        ChangePlan plan = planner(cluster -> TestClusters.ring()).createPlan("acme", TestClusters.orders());
 
         assertThat(plan.isBlocked()).isFalse();
         assertThat(plan.strategy()).isEqualTo("cassandra-add-datacenter");
@@ -40,21 +40,21 @@ class AddDatacenterPlannerTest {
     @Test
     void theFactsOfAnUnchangedRingAreFresh() {
         AddDatacenterPlanner planner = planner(cluster -> TestClusters.ring());
-        ChangePlan plan = planner.plan("acme", TestClusters.orders());
+        ChangePlan plan = planner.createPlan("acme", TestClusters.orders());
 
-        assertThat(StalenessVerdict.of(plan.facts(), planner.facts(TestClusters.orders())))
+        assertThat(StalenessVerdict.of(plan.facts(), planner.readFacts(TestClusters.orders())))
                 .isInstanceOf(Fresh.class);
     }
 
     @Test
     void aNewKeyspaceMakesThePlanStale() {
-        ChangePlan plan = planner(cluster -> TestClusters.ring()).plan("acme", TestClusters.orders());
+        ChangePlan plan = planner(cluster -> TestClusters.ring()).createPlan("acme", TestClusters.orders());
         Topology later = RingMaker.healthy()
                 .keyspaces(TestClusters.keyspace("new", TestClusters.perDatacenter("dc_old", 3)))
                 .made();
 
         StalenessVerdict verdict =
-                StalenessVerdict.of(plan.facts(), planner(cluster -> later).facts(TestClusters.orders()));
+                StalenessVerdict.of(plan.facts(), planner(cluster -> later).readFacts(TestClusters.orders()));
 
         assertThat(verdict).isInstanceOf(MustPlanAgain.class);
         assertThat(verdict.changed()).extracting(change -> change.name()).contains("keyspace.new.replication");
@@ -62,7 +62,7 @@ class AddDatacenterPlannerTest {
 
     @Test
     void aClusterThatDoesNotAnswerGetsABlockedSketch() {
-        ChangePlan plan = planner(UNREACHABLE).plan("acme", TestClusters.orders());
+        ChangePlan plan = planner(UNREACHABLE).createPlan("acme", TestClusters.orders());
 
         assertThat(plan.isBlocked()).isTrue();
         assertThat(plan.facts()).contains(new Fact("observed", "no", Fact.Weight.BINDING));
@@ -72,10 +72,10 @@ class AddDatacenterPlannerTest {
     @Test
     void aLoginThatCannotBeReadIsLikeAClusterThatDoesNotAnswer() {
         TopologySource source = cluster -> {
-            throw new Credentials.UnreadableSecret(new SecretReference("env:ORDERS_CQL"), "it is not set");
+            throw new CredentialResolver.UnreadableSecretException(new SecretReference("env:ORDERS_CQL"), "it is not set");
         };
 
-        assertThat(planner(source).plan("acme", TestClusters.orders()).isBlocked())
+        assertThat(planner(source).createPlan("acme", TestClusters.orders()).isBlocked())
                 .isTrue();
     }
 
@@ -87,7 +87,7 @@ class AddDatacenterPlannerTest {
                     looks.incrementAndGet();
                     return TestClusters.ring();
                 })
-                .plan("acme", TestClusters.orders());
+                .createPlan("acme", TestClusters.orders());
 
         assertThat(looks).hasValue(1);
     }
@@ -102,7 +102,7 @@ class AddDatacenterPlannerTest {
         Cluster hidden =
                 TestClusters.orders(List.of(TestClusters.target(3, Optional.of("dc_old"))), Map.of(), Optional.empty());
 
-        planner(counting).plan("acme", hidden);
+        planner(counting).createPlan("acme", hidden);
 
         assertThat(looks).hasValue(0);
     }

@@ -3,7 +3,7 @@ package io.convoy.cassandra.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.StepId;
-import io.convoy.cassandra.model.ClientHabits;
+import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.cassandra.model.RequestCounts;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.execution.guard.StepObjections;
@@ -40,7 +40,7 @@ class CheckConsistencyHandlerTest {
 
     @Test
     void oneCountSaysNothing() {
-        assertThat(judge(ONE_BY_ONE, ClientHabits.UNKNOWN)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(judge(ONE_BY_ONE, ClientConsistencyUsage.UNKNOWN)).isInstanceOf(Outcome.Waiting.class);
     }
 
     @Test
@@ -77,7 +77,7 @@ class CheckConsistencyHandlerTest {
 
     @Test
     void aNodeWhoseCountersWereNotReadTwiceIsWaitedFor() {
-        Outcome outcome = CheckConsistencyHandler.judge(
+        Outcome outcome = CheckConsistencyHandler.evaluateUsage(
                 ALL_AT_ONCE, List.of("127.0.1.1", "127.0.1.2"), habits("Read-LOCAL_QUORUM"), context);
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Waiting.class, waiting -> assertThat(
                         waiting.progress().detail())
@@ -85,16 +85,16 @@ class CheckConsistencyHandlerTest {
                 .doesNotContain("127.0.1.1"));
     }
 
-    private Outcome judge(CheckConsistency step, ClientHabits habits) {
-        return CheckConsistencyHandler.judge(step, List.of("127.0.1.1"), habits, context);
+    private Outcome judge(CheckConsistency step, ClientConsistencyUsage habits) {
+        return CheckConsistencyHandler.evaluateUsage(step, List.of("127.0.1.1"), habits, context);
     }
 
     private String blocked(CheckConsistency step, String used) {
         return ((Outcome.Blocked) judge(step, habits(used))).reason();
     }
 
-    private static ClientHabits habits(String used) {
+    private static ClientConsistencyUsage habits(String used) {
         Map<String, RequestCounts> counts = Map.of("127.0.1.1", new RequestCounts(Map.of(used, 12L)));
-        return new ClientHabits(Duration.ofMinutes(1), counts, counts);
+        return new ClientConsistencyUsage(Duration.ofMinutes(1), counts, counts);
     }
 }

@@ -105,6 +105,6 @@ class ClientsInPlansTest {
                 .withWaivers(waivers);
         Cluster cluster =
                 new CassandraCluster(orders.profile(), orders.datacenters(), orders.access(), Optional.of(target));
-        return new AddDatacenterPlan(TestClusters.POLICY).of("lab", cluster, Optional.of(ring.made()));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.made()));
     }
 }

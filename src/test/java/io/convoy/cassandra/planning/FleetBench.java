@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.convoy.PostgresForTests;
 import io.convoy.base.Actor;
 import io.convoy.base.ByteSize;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.binding.InventoryReader;
@@ -90,11 +90,11 @@ class FleetBench {
     }
 
     private static long plan(Fleet fleet) {
-        AddDatacenterPlan planner = new AddDatacenterPlan(TestClusters.POLICY);
+        AddDatacenterPlanBuilder planner = new AddDatacenterPlanBuilder(TestClusters.POLICY);
         long steps = 0;
         for (Cluster cluster : fleet.clusters()) {
             if (cluster instanceof CassandraCluster cassandra && isMovedOneByOne(cassandra)) {
-                ChangePlan plan = planner.of(fleet.name(), cassandra, Optional.of(ring(cassandra)));
+                ChangePlan plan = planner.buildPlan(fleet.name(), cassandra, Optional.of(ring(cassandra)));
                 PlanSerializer.digestOf(plan);
                 steps += plan.steps().size();
             }
@@ -108,7 +108,7 @@ class FleetBench {
     }
 
     private static Topology ring(CassandraCluster cluster) {
-        List<Member> members = new ArrayList<>();
+        List<RingMember> members = new ArrayList<>();
         Map<String, Integer> factors = new TreeMap<>();
         for (Datacenter datacenter : cluster.datacenters()) {
             factors.put(datacenter.name(), 3);
@@ -125,7 +125,7 @@ class FleetBench {
                 KEYSPACES.stream()
                         .map(name -> TestClusters.keyspace(name, Replication.perDatacenter(factors)))
                         .toList(),
-                Map.of("v1", members.stream().map(Member::address).toList()),
+                Map.of("v1", members.stream().map(RingMember::address).toList()),
                 List.of("cassandra", "operator"),
                 List.of(),
                 TestClusters.NO_HABITS);

@@ -65,8 +65,8 @@ class KeyspaceWishesTest {
         MigrationTarget wished = new TargetBuilder(orders.target().orElseThrow())
                 .keyspaces(List.of(wish))
                 .build();
-        return new AddDatacenterPlan(TestClusters.POLICY)
-                .of(
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY)
+                .buildPlan(
                         "acme",
                         new CassandraCluster(
                                 orders.profile(), orders.datacenters(), orders.access(), Optional.of(wished)),

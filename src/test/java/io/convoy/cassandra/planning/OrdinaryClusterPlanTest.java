@@ -5,7 +5,7 @@ import static io.convoy.cassandra.settings.TestSettings.secured;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.RingMaker;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.ClusterConfiguration;
@@ -232,7 +232,7 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void newNodesOfTheChosenPatchAreNoUnfinishedUpgradeAndTheirDisksAreNotChecked() {
-        Member remote = new Member(
+        RingMember remote = new RingMember(
                 "127.0.2.1",
                 "h",
                 "dc_new",
@@ -274,7 +274,7 @@ class OrdinaryClusterPlanTest {
                 orders.datacenters(),
                 orders.access(),
                 orders.target().map(target -> target.withProvisioning(choices)));
-        return new AddDatacenterPlan(TestClusters.POLICY).of("lab", cluster, Optional.of(ring.made()));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.made()));
     }
 
     private static <S> List<S> steps(ChangePlan plan, Class<S> kind) {
@@ -288,7 +288,7 @@ class OrdinaryClusterPlanTest {
     private static List<String> blockers(ChangePlan plan) {
         return plan.findings().stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .map(PreflightHandler::words)
+                .map(PreflightHandler::describeFinding)
                 .toList();
     }
 }

@@ -61,7 +61,7 @@ class SamplePlanTest {
         Fleet fleet = demo();
         Cluster orders = fleet.clusters().get(0);
         Topology ring = WrittenTopology.read("demo-topology.yaml");
-        return new AddDatacenterPlan(TestClusters.POLICY).of(fleet.name(), orders, Optional.of(ring));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan(fleet.name(), orders, Optional.of(ring));
     }
 
     private static Fleet demo() throws IOException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.base.Refusal;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.ReplicationModel;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
@@ -32,7 +32,7 @@ class SeveralDatacentersPlanTest {
     private final ChangePlan plan = plan(FIRST, SECOND);
 
     private static Topology ring() {
-        List<Member> members = Stream.concat(
+        List<RingMember> members = Stream.concat(
                         TestClusters.members("dc_old", 1, 3).stream(), TestClusters.members("dc_old2", 3, 2).stream())
                 .toList();
         return TestClusters.ring(
@@ -45,8 +45,8 @@ class SeveralDatacentersPlanTest {
     }
 
     private ChangePlan plan(TargetDatacenter... targets) {
-        return new AddDatacenterPlan(TestClusters.POLICY)
-                .of("acme", TestClusters.inTwoDatacenters(List.of(targets)), Optional.of(ring));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY)
+                .buildPlan("acme", TestClusters.inTwoDatacenters(List.of(targets)), Optional.of(ring));
     }
 
     @Test

@@ -9,9 +9,9 @@ import io.convoy.cassandra.access.JumpCommand;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.ContactPoints;
-import io.convoy.cassandra.link.Credentials;
-import io.convoy.cassandra.link.Logins;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.link.CredentialResolver;
+import io.convoy.cassandra.link.CassandraLogins;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepHandler;
@@ -56,8 +56,8 @@ public final class MoveRig implements AutoCloseable {
 
     public MoveRig(Cluster cluster, Map<String, String> secrets, Map<String, JumpCommand> commands) {
         this.cluster = cluster;
-        Logins logins = new Logins(new Credentials(secrets::get), new Logins.OwnRole(OWN_ROLE, OWN_PASSWORD));
-        this.links = new CassandraConnections(logins, Patience.USUAL, commands);
+        CassandraLogins logins = new CassandraLogins(new CredentialResolver(secrets::get), new CassandraLogins.OwnRole(OWN_ROLE, OWN_PASSWORD));
+        this.links = new CassandraConnections(logins, Timeouts.DEFAULT, commands);
         this.driver = new StepDriver(cluster, PATIENCE, exception -> false);
     }
 
@@ -86,7 +86,7 @@ public final class MoveRig implements AutoCloseable {
     }
 
     public ClusterConnections link() {
-        return links.to(cluster);
+        return links.forCluster(cluster);
     }
 
     /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
@@ -119,7 +119,7 @@ public final class MoveRig implements AutoCloseable {
         SimpleStatement statement = SimpleStatement.newInstance("SELECT id FROM " + table)
                 .setConsistencyLevel(level)
                 .setTimeout(Duration.ofMinutes(2));
-        for (Row row : link().cql(address).session().execute(statement)) {
+        for (Row row : link().cqlNode(address).session().execute(statement)) {
             ids.add(row.getInt("id"));
         }
         return ids;

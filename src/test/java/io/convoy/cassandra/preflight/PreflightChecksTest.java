@@ -480,7 +480,7 @@ class PreflightChecksTest {
     }
 
     private static List<Finding> judge(RingMaker ring, CassandraCluster cluster) {
-        return new PreflightChecks(TestClusters.POLICY).judge(ring.made(), cluster);
+        return new PreflightChecks(TestClusters.POLICY).collectFindings(ring.made(), cluster);
     }
 
     private static List<Finding> found(RingMaker ring, CassandraCluster cluster) {
@@ -490,7 +490,7 @@ class PreflightChecksTest {
     /** Without the notes that every move has. */
     private static List<Finding> found(Topology ring, CassandraCluster cluster) {
         return new PreflightChecks(TestClusters.POLICY)
-                .judge(ring, cluster).stream()
+                .collectFindings(ring, cluster).stream()
                         .filter(finding -> !STANDING.contains(finding.subject()))
                         .filter(finding -> !finding.message().contains("remains after the run"))
                         .toList();

@@ -45,23 +45,23 @@ class PausedReaperTest {
     void whatIsAtWorkRestsAndNothingElseIsResumedAfterwards() {
         Cluster cluster = cluster("env:REAPER");
         try (MoveRig rig = rig(cluster)) {
-            PausedReaper paused = new PausedReaper(leases, rig.links());
-            Reaper reaper = paused.of(cluster).orElseThrow();
-            String name = reaper.cluster("My Shop").orElseThrow();
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.links());
+            ReaperClient reaper = paused.connectToSourceReaper(cluster).orElseThrow();
+            String name = reaper.findClusterName("My Shop").orElseThrow();
 
-            assertThat(paused.pause(cluster, RUN, reaper, name)).isEqualTo(2);
-            assertThat(paused.pause(cluster, RUN, reaper, name)).isZero();
+            assertThat(paused.pauseActiveJobs(cluster, RUN, reaper, name)).isEqualTo(2);
+            assertThat(paused.pauseActiveJobs(cluster, RUN, reaper, name)).isZero();
 
             assertThat(server.schedules()).isEqualTo(Map.of("s1", "PAUSED", "s2", "PAUSED"));
             assertThat(server.runs()).isEqualTo(Map.of("r1", "PAUSED", "r2", "DONE"));
 
-            reaper.find(name, "127.0.2.1", 7199);
-            paused.giveBack(cluster, leases.of(cluster.name()));
+            reaper.updateSeedHost(name, "127.0.2.1", 7199);
+            paused.restoreSettings(cluster, leases.listLeases(cluster.name()));
 
             assertThat(server.seeds()).containsExactly("127.0.2.1");
             assertThat(server.schedules()).isEqualTo(Map.of("s1", "ACTIVE", "s2", "PAUSED"));
             assertThat(server.runs()).isEqualTo(Map.of("r1", "RUNNING", "r2", "DONE"));
-            assertThat(leases.of(cluster.name())).isEmpty();
+            assertThat(leases.listLeases(cluster.name())).isEmpty();
         }
     }
 
@@ -69,9 +69,9 @@ class PausedReaperTest {
     void theNewReaperGoesOnWhereTheOldOneCannotBeAsked() {
         Cluster before = cluster("env:REAPER");
         try (MoveRig rig = rig(before)) {
-            PausedReaper paused = new PausedReaper(leases, rig.links());
-            Reaper old = paused.of(before).orElseThrow();
-            paused.pause(before, RUN, old, old.cluster("My Shop").orElseThrow());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.links());
+            ReaperClient old = paused.connectToSourceReaper(before).orElseThrow();
+            paused.pauseActiveJobs(before, RUN, old, old.findClusterName("My Shop").orElseThrow());
             MigrationTarget target = new MigrationTarget(
                     "move",
                     List.of(),
@@ -84,10 +84,10 @@ class PausedReaperTest {
             Cluster after = new CassandraCluster(
                     before.profile(), before.datacenters(), cluster("env:WRONG").access(), Optional.of(target));
 
-            paused.giveBack(after, leases.of(after.name()));
+            paused.restoreSettings(after, leases.listLeases(after.name()));
 
             assertThat(server.schedules()).containsEntry("s1", "ACTIVE");
-            assertThat(leases.of(after.name())).isEmpty();
+            assertThat(leases.listLeases(after.name())).isEmpty();
         }
     }
 
@@ -95,9 +95,9 @@ class PausedReaperTest {
     void whoeverIsNotLetInIsToldWhatToSet() {
         Cluster cluster = cluster("env:WRONG");
         try (MoveRig rig = rig(cluster)) {
-            PausedReaper paused = new PausedReaper(leases, rig.links());
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.links());
 
-            assertThatThrownBy(() -> paused.of(cluster))
+            assertThatThrownBy(() -> paused.connectToSourceReaper(cluster))
                     .isInstanceOf(UnreachableException.class)
                     .hasMessageContaining("answered 401: set access.reaper.credentials");
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.link.StreamPlan.Status;
 import io.convoy.cassandra.model.TokenRange;
-import io.convoy.cassandra.rebuild.CallVerdict.State;
+import io.convoy.cassandra.rebuild.RebuildCallStatus.State;
 import io.convoy.cassandra.streams.RebuildCall;
 import java.time.Instant;
 import java.util.List;
@@ -20,10 +20,10 @@ class CallVerdictTest {
     private static final Instant CLEARED = Instant.parse("2026-01-01T10:00:00Z");
     private static final TokenRange ONE = new TokenRange("0", "10");
     private static final TokenRange TWO = new TokenRange("10", "20");
-    private static final OpenCall CALL =
-            new OpenCall(new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE, TWO))), CLEARED, 0, CLEARED);
+    private static final OpenRebuildCall CALL =
+            new OpenRebuildCall(new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE, TWO))), CLEARED, 0, CLEARED);
 
-    private static final OpenCall FROM_TWO = new OpenCall(
+    private static final OpenRebuildCall FROM_TWO = new OpenRebuildCall(
             new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE), "s2", List.of(TWO))), CLEARED, 0, CLEARED);
 
     @Test
@@ -67,15 +67,15 @@ class CallVerdictTest {
                 List.of("s1"),
                 Status.FAILURE,
                 CLEARED.plusSeconds(1),
-                new StreamPlan.Bytes(0, 0, 0, 0),
+                new StreamPlan.ByteCounts(0, 0, 0, 0),
                 Optional.of(
                         "Stream failed: \nSession peer /127.0.0.1:7000\njava.lang.RuntimeException: CF 1234 was dropped"
                                 + " during streaming\n\tat org.apache.cassandra.X"));
 
-        CallVerdict verdict = CallVerdict.of(CALL, List.of(failed), () -> Set.of(ONE), false);
+        RebuildCallStatus verdict = RebuildCallStatus.evaluate(CALL, List.of(failed), () -> Set.of(ONE), false);
 
         assertThat(verdict.state()).isEqualTo(State.FAILED);
-        assertThat(verdict.cause()).contains("java.lang.RuntimeException: CF 1234 was dropped during streaming");
+        assertThat(verdict.failureCause()).contains("java.lang.RuntimeException: CF 1234 was dropped during streaming");
     }
 
     @Test
@@ -87,12 +87,12 @@ class CallVerdictTest {
                 List.of("s1"),
                 Status.FAILURE,
                 CLEARED.plusSeconds(1),
-                new StreamPlan.Bytes(0, 0, 0, 0),
+                new StreamPlan.ByteCounts(0, 0, 0, 0),
                 Optional.of("no".repeat(1_000_000)));
 
-        CallVerdict verdict = CallVerdict.of(CALL, List.of(failed), Set::of, false);
+        RebuildCallStatus verdict = RebuildCallStatus.evaluate(CALL, List.of(failed), Set::of, false);
 
-        assertThat(verdict.cause())
+        assertThat(verdict.failureCause())
                 .hasValueSatisfying(cause -> assertThat(cause).hasSizeLessThan(2_000));
     }
 
@@ -110,19 +110,19 @@ class CallVerdictTest {
 
     @Test
     void whatTheOtherSourcesHaveSentBeforeOneFailedIsKept() {
-        CallVerdict verdict = CallVerdict.of(
+        RebuildCallStatus verdict = RebuildCallStatus.evaluate(
                 FROM_TWO, List.of(stream("s1", Status.FAILURE, 1)), () -> Set.of(ONE, new TokenRange("7", "8")), false);
 
         assertThat(verdict.state()).isEqualTo(State.FAILED);
-        assertThat(verdict.kept()).contains(new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE))));
+        assertThat(verdict.completedPart()).contains(new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE))));
     }
 
-    private static State state(OpenCall call, List<StreamPlan> streams, Set<TokenRange> recorded) {
-        return CallVerdict.of(call, streams, () -> recorded, false).state();
+    private static State state(OpenRebuildCall call, List<StreamPlan> streams, Set<TokenRange> recorded) {
+        return RebuildCallStatus.evaluate(call, streams, () -> recorded, false).state();
     }
 
     private static State state(List<StreamPlan> streams, Set<TokenRange> recorded, boolean underway) {
-        return CallVerdict.of(CALL, streams, () -> recorded, underway).state();
+        return RebuildCallStatus.evaluate(CALL, streams, () -> recorded, underway).state();
     }
 
     private static StreamPlan stream(String source, Status status, long secondsAfter) {
@@ -137,7 +137,7 @@ class CallVerdictTest {
                 sources,
                 status,
                 CLEARED.plusSeconds(secondsAfter),
-                new StreamPlan.Bytes(0, 0, 0, 0),
+                new StreamPlan.ByteCounts(0, 0, 0, 0),
                 Optional.empty());
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.model.TokenRange;
-import io.convoy.cassandra.streams.Sides;
+import io.convoy.cassandra.streams.RebuildNodes;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.Replication;
 import java.util.List;
@@ -24,17 +24,17 @@ class KnownRingTest {
     /** Else the new address would have no range, and the rebuild would be complete. */
     @Test
     void aNodeThatCameBackWithAnotherAddressIsNotTakenForOneWithoutRanges() {
-        KnownRing ring = new KnownRing();
+        RebuildClusterCache ring = new RebuildClusterCache();
         List<OwnedRange> known =
-                ring.usual(STEP, ONE_EACH, RANGES, sides("10.0.0.2")).ranges();
+                ring.getDefaultAssignment(STEP, ONE_EACH, RANGES, sides("10.0.0.2")).ranges();
         assertThat(known).isEqualTo(RANGES);
 
-        assertThatThrownBy(() -> ring.usual(STEP, ONE_EACH, RANGES, sides("10.0.0.3")))
+        assertThatThrownBy(() -> ring.getDefaultAssignment(STEP, ONE_EACH, RANGES, sides("10.0.0.3")))
                 .isInstanceOf(UnreachableException.class)
                 .hasMessageContaining("10.0.0.2");
     }
 
-    private static Sides sides(String target) {
-        return new Sides(Set.of("10.0.0.1"), Set.of(target), Map.of("10.0.0.1", "r1", target, "r1"));
+    private static RebuildNodes sides(String target) {
+        return new RebuildNodes(Set.of("10.0.0.1"), Set.of(target), Map.of("10.0.0.1", "r1", target, "r1"));
     }
 }

@@ -44,9 +44,9 @@ class NodeRebuildTest {
     /** It may stream for hours: forgotten, all of it would be streamed again. */
     @Test
     void aCallThatWasMadeIsRememberedThoughTheNodeFallsSilentRightAfterIt() {
-        NodeRebuild.Report report = advance();
+        NodeRebuildRunner.NodeRebuildReport report = advance();
 
-        assertThat(report.open()).map(OpenCall::call).contains(CALL);
+        assertThat(report.openCall()).map(OpenRebuildCall::call).contains(CALL);
         assertThatThrownBy(this::advance).isInstanceOf(UnreachableException.class);
     }
 
@@ -59,13 +59,13 @@ class NodeRebuildTest {
             return List.of(query.contains("streaming") ? success() : RECORDED);
         };
         ScriptedNode node = new ScriptedNode(tables, threads);
-        OpenCall open = new OpenCall(CALL, NOON.minusSeconds(7_200), 0, NOON);
+        OpenRebuildCall open = new OpenRebuildCall(CALL, NOON.minusSeconds(7_200), 0, NOON);
 
-        NodeRebuild.Report report = new NodeRebuild(node.jmx(), node.views(), "dc_old", new CallsUnderway())
+        NodeRebuildRunner.NodeRebuildReport report = new NodeRebuildRunner(node.jmx(), node.views(), "dc_old", new RebuildCallTracker())
                 .advance(Optional.of(open), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
 
-        assertThat(report.done()).containsExactly(CALL);
-        assertThat(report.open()).isEmpty();
+        assertThat(report.completedCalls()).containsExactly(CALL);
+        assertThat(report.openCall()).isEmpty();
         assertThat(queries).noneMatch(query -> query.startsWith("DELETE"));
     }
 
@@ -87,9 +87,9 @@ class NodeRebuildTest {
         return blob.putInt(0).putInt(8).putLong(left).putInt(8).putLong(right).flip();
     }
 
-    private NodeRebuild.Report advance() {
+    private NodeRebuildRunner.NodeRebuildReport advance() {
         ScriptedNode node = new ScriptedNode(this::table, threads);
-        return new NodeRebuild(node.jmx(), node.views(), "dc_old", new CallsUnderway())
+        return new NodeRebuildRunner(node.jmx(), node.views(), "dc_old", new RebuildCallTracker())
                 .advance(Optional.empty(), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
     }
 

@@ -45,7 +45,7 @@ class OldMemoryTest {
                             .orElseThrow()
                             .get())
                     .hasValue(new RebuildMemory(
-                            List.of(new RebuildMemory.Streamed(
+                            List.of(new RebuildMemory.LegacyStreamedRanges(
                                     "10.0.0.7", "host-7", "orders", "10.0.0.1", "ring-1", "ff01")),
                             Map.of(),
                             Optional.empty(),

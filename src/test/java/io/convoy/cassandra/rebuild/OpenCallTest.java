@@ -12,20 +12,20 @@ class OpenCallTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
     private static final Instant LATER = NOON.plusSeconds(900);
 
-    private final OpenCall call = new OpenCall(new RebuildCall("t1", "orders", Map.of()), NOON, 42, NOON);
+    private final OpenRebuildCall call = new OpenRebuildCall(new RebuildCall("t1", "orders", Map.of()), NOON, 42, NOON);
 
     @Test
     void bytesThatComeAreProgress() {
-        assertThat(call.seen(43, () -> false, LATER).moved()).isEqualTo(LATER);
+        assertThat(call.withProgress(43, () -> false, LATER).lastProgressAt()).isEqualTo(LATER);
     }
 
     @Test
     void soIsTheBuildingOfIndexesAfterTheLastByte() {
-        assertThat(call.seen(42, () -> true, LATER).moved()).isEqualTo(LATER);
+        assertThat(call.withProgress(42, () -> true, LATER).lastProgressAt()).isEqualTo(LATER);
     }
 
     @Test
     void withoutEitherTheCallStandsStill() {
-        assertThat(call.seen(42, () -> false, LATER).moved()).isEqualTo(NOON);
+        assertThat(call.withProgress(42, () -> false, LATER).lastProgressAt()).isEqualTo(NOON);
     }
 }

@@ -1,10 +1,10 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.streams.KeyspaceCopy;
+import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.SimulatedRing;
 import io.convoy.cassandra.streams.SimulatedRing.Layout;
 import io.convoy.cassandra.streams.StreamBounds;
-import io.convoy.cassandra.streams.UsualReads;
+import io.convoy.cassandra.streams.DefaultSourceAssignment;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +65,7 @@ class RebuildBenchmark {
 
     private static void length(String what, int nodes, int tokens, int atOnce, IntToLongFunction bytes) {
         SimulatedRing ring = ring(nodes, tokens);
-        List<KeyspaceCopy> keyspaces = keyspaces(ring, 10, bytes);
+        List<KeyspaceToRebuild> keyspaces = keyspaces(ring, 10, bytes);
 
         double seconds = new SimulatedRebuild(ring, keyspaces, LIMIT, atOnce).run();
 
@@ -82,10 +82,10 @@ class RebuildBenchmark {
         return new SimulatedRing(new Layout(nodes, tokens, 3), new Layout(nodes, tokens, 3), new Random(7));
     }
 
-    private static List<KeyspaceCopy> keyspaces(SimulatedRing ring, int count, IntToLongFunction bytes) {
-        UsualReads usual = ring.reads(3, 3);
+    private static List<KeyspaceToRebuild> keyspaces(SimulatedRing ring, int count, IntToLongFunction bytes) {
+        DefaultSourceAssignment usual = ring.reads(3, 3);
         return IntStream.range(0, count)
-                .mapToObj(i -> new KeyspaceCopy("keyspace_" + i, usual, bytes.applyAsLong(i)))
+                .mapToObj(i -> new KeyspaceToRebuild("keyspace_" + i, usual, bytes.applyAsLong(i)))
                 .toList();
     }
 }

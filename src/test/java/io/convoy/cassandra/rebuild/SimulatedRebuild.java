@@ -1,10 +1,10 @@
 package io.convoy.cassandra.rebuild;
 
 import io.convoy.cassandra.streams.CallSchedule;
-import io.convoy.cassandra.streams.KeyspaceCopy;
+import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.RebuildCall;
 import io.convoy.cassandra.streams.RebuildPlan;
-import io.convoy.cassandra.streams.Sides;
+import io.convoy.cassandra.streams.RebuildNodes;
 import io.convoy.cassandra.streams.SimulatedRing;
 import io.convoy.cassandra.streams.SimulatedStreams;
 import io.convoy.cassandra.streams.StreamedRanges;
@@ -30,10 +30,10 @@ final class SimulatedRebuild {
     private static final Instant BEGIN = Instant.parse("2026-01-05T00:00:00.123Z");
     private static final double SECONDS_TO_NOTICE = 6;
 
-    private final Sides sides;
+    private final RebuildNodes sides;
     private final Map<String, String> hostIds;
-    private final Map<String, KeyspaceCopy> keyspaces = new HashMap<>();
-    private final List<KeyspaceCopy> copies;
+    private final Map<String, KeyspaceToRebuild> keyspaces = new HashMap<>();
+    private final List<KeyspaceToRebuild> copies;
     private final SimulatedStreams streams;
     private final int nodesAtOnce;
     private Optional<String> memory = Optional.empty();
@@ -41,7 +41,7 @@ final class SimulatedRebuild {
     /** The CPU time of one poll, and the size of the memory and progress that it writes. */
     record Look(double cpuMillis, int written) {}
 
-    SimulatedRebuild(SimulatedRing ring, List<KeyspaceCopy> copies, double bytesPerSecond, int nodesAtOnce) {
+    SimulatedRebuild(SimulatedRing ring, List<KeyspaceToRebuild> copies, double bytesPerSecond, int nodesAtOnce) {
         this.sides = ring.sides();
         this.hostIds = ring.hostIds();
         this.copies = copies;
@@ -60,17 +60,17 @@ final class SimulatedRebuild {
                     plan,
                     ledger,
                     open.values(),
-                    RebuildSettings.USUAL.callSize().bytes());
-            for (String target : plan.incomplete()) {
+                    RebuildSettings.DEFAULT.callSize().bytes());
+            for (String target : plan.incompleteTargets()) {
                 if (!open.containsKey(target) && open.size() < nodesAtOnce) {
-                    schedule.next(target).ifPresent(call -> {
+                    schedule.nextCall(target).ifPresent(call -> {
                         open.put(target, call);
                         begin(call);
                     });
                 }
             }
             streams.untilSomebodyIsDone(SECONDS_TO_NOTICE)
-                    .forEach(target -> Optional.ofNullable(open.remove(target)).ifPresent(ledger::done));
+                    .forEach(target -> Optional.ofNullable(open.remove(target)).ifPresent(ledger::recordCompleted));
             plan = RebuildPlan.of(copies, ledger, sides.sources());
         }
         return streams.now();
@@ -86,22 +86,22 @@ final class SimulatedRebuild {
         Instant now = BEGIN.plusSeconds((long) streams.now());
         JsonStepMemory json = new JsonStepMemory(memory);
         StepMemory<RebuildMemory> known = json.deserialize(RebuildMemory.class).orElseThrow();
-        RebuildState state = new RebuildState(copies, known.get().orElse(RebuildMemory.NOTHING), hostIds);
+        RebuildState state = new RebuildState(copies, known.get().orElse(RebuildMemory.EMPTY), hostIds);
         RebuildPlan plan = RebuildPlan.of(copies, state.ledger(), sides.sources());
         CallSchedule schedule = new CallSchedule(
                 plan,
                 state.ledger(),
                 state.openCalls(),
-                RebuildSettings.USUAL.callSize().bytes());
-        Map<String, NodeRebuild.Report> reports = new HashMap<>();
-        for (String target : state.busy(plan, sides.targets(), nodesAtOnce, now)) {
+                RebuildSettings.DEFAULT.callSize().bytes());
+        Map<String, NodeRebuildRunner.NodeRebuildReport> reports = new HashMap<>();
+        for (String target : state.selectActiveNodes(plan, sides.targets(), nodesAtOnce, now)) {
             reports.put(target, report(target, done.contains(target), state, schedule, now));
         }
-        reports.forEach((target, report) -> state.learn(target, report, now));
+        reports.forEach((target, report) -> state.applyReport(target, report, now));
         RebuildPlan left = done.isEmpty() ? plan : RebuildPlan.of(copies, state.ledger(), sides.sources());
         RebuildSnapshot scene = new RebuildSnapshot(sides, copies, sides.targets(), hostIds, Optional.empty());
-        Progress progress = new RebuildProgress(left, scene, reports, Map.of()).progress();
-        known.set(state.memory());
+        Progress progress = new RebuildProgress(left, scene, reports, Map.of()).toProgress();
+        known.set(state.toMemory());
         memory = json.currentJson();
         double millis = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before) / 1e6;
         return new Look(millis, memory.orElse("").length() + progress.toString().length());
@@ -111,30 +111,30 @@ final class SimulatedRebuild {
         return new TreeSet<>(sides.targets());
     }
 
-    private NodeRebuild.Report report(
+    private NodeRebuildRunner.NodeRebuildReport report(
             String target, boolean ended, RebuildState state, CallSchedule schedule, Instant now) {
-        Optional<OpenCall> open = Optional.ofNullable(state.open().get(target));
+        Optional<OpenRebuildCall> open = Optional.ofNullable(state.openCallsByNode().get(target));
         if (open.isPresent() && !ended) {
             long received = (long) (1e6 * streams.now());
-            return new NodeRebuild.Report(
-                    open.map(call -> call.seen(received, () -> false, now)), List.of(), List.of(), Optional.empty());
+            return new NodeRebuildRunner.NodeRebuildReport(
+                    open.map(call -> call.withProgress(received, () -> false, now)), List.of(), List.of(), Optional.empty());
         }
-        Optional<RebuildCall> next = schedule.next(target);
+        Optional<RebuildCall> next = schedule.nextCall(target);
         next.ifPresent(this::begin);
-        return new NodeRebuild.Report(
-                next.map(call -> new OpenCall(call, now, 0, now)),
-                open.map(OpenCall::call).stream().toList(),
+        return new NodeRebuildRunner.NodeRebuildReport(
+                next.map(call -> new OpenRebuildCall(call, now, 0, now)),
+                open.map(OpenRebuildCall::call).stream().toList(),
                 List.of(),
                 Optional.empty());
     }
 
     private void begin(RebuildCall call) {
-        KeyspaceCopy keyspace =
+        KeyspaceToRebuild keyspace =
                 Optional.ofNullable(keyspaces.get(call.keyspace())).orElseThrow();
         call.bySource()
                 .forEach((source, ranges) -> streams.begin(
                         call.target(),
                         source,
-                        ranges.stream().mapToDouble(keyspace::bytes).sum()));
+                        ranges.stream().mapToDouble(keyspace::estimateRangeBytes).sum()));
     }
 }

@@ -23,7 +23,7 @@ class DatacenterUseTest {
     void onlyWhatCannotLeaveBeforeTheNodesMayStayInTheirDatacenter(String name, boolean isOperated, boolean needs) {
         Map<String, Replication> keyspaces = Map.of(name, perDatacenter("dc_old", 3, "dc_new", 3));
 
-        assertThat(DatacenterUse.listNeeding(keyspaces, "dc_old", isOperated).contains(name))
+        assertThat(DatacenterDependencies.listDependentKeyspaces(keyspaces, "dc_old", isOperated).contains(name))
                 .isEqualTo(needs);
     }
 
@@ -33,7 +33,7 @@ class DatacenterUseTest {
         Map<String, Replication> keyspaces =
                 Map.of("system_auth", perDatacenter("dc_old", 3), "shop", perDatacenter("dc_new", 3));
 
-        assertThat(DatacenterUse.listNeeding(keyspaces, "dc_old", isOperated))
+        assertThat(DatacenterDependencies.listDependentKeyspaces(keyspaces, "dc_old", isOperated))
                 .contains("system_auth")
                 .doesNotContain("shop");
     }

@@ -25,20 +25,20 @@ class SchemaTest {
         Replication replication = read("EverywhereStrategy", Map.of("mode", "all"));
 
         assertThat(replication).isEqualTo(new Replication("EverywhereStrategy", Map.of()));
-        assertThat(Schema.isOfOneNode("dse_system", replication)).isFalse();
+        assertThat(SchemaReader.isLocalSystemKeyspace("dse_system", replication)).isFalse();
     }
 
     @Test
     void onlyCassandrasOwnLocalKeyspacesAreLeftOut() {
         Replication local = read("LocalStrategy", Map.of());
 
-        assertThat(Schema.isOfOneNode("system_schema", local)).isTrue();
-        assertThat(Schema.isOfOneNode("solr_admin", local)).isFalse();
+        assertThat(SchemaReader.isLocalSystemKeyspace("system_schema", local)).isTrue();
+        assertThat(SchemaReader.isLocalSystemKeyspace("solr_admin", local)).isFalse();
     }
 
     private static Replication read(String strategy, Map<String, String> options) {
         Map<String, String> row = new java.util.HashMap<>(options);
         row.put("class", "org.apache.cassandra.locator." + strategy);
-        return Schema.replication(row);
+        return SchemaReader.parseReplication(row);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.rows;
 
 import io.convoy.cassandra.model.CassandraVersion;
-import io.convoy.cassandra.rows.RowComparison.Sides;
+import io.convoy.cassandra.rows.RowComparison.RowSources;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,15 +25,15 @@ import java.util.concurrent.CompletionStage;
  */
 final class MovingTable {
 
-    static final TableShape SHAPE = TableShape.of(
+    static final TableRowLayout SHAPE = TableRowLayout.of(
             "shop.orders",
             List.of(
-                    new ColumnKind("p", "partition_key", "int", false),
-                    new ColumnKind("c", "clustering", "int", false),
-                    new ColumnKind("s", "static", "int", false),
-                    new ColumnKind("a", "regular", "int", false),
-                    new ColumnKind("b", "regular", "int", false),
-                    new ColumnKind("m", "regular", "set<int>", false)),
+                    new SchemaColumn("p", "partition_key", "int", false),
+                    new SchemaColumn("c", "clustering", "int", false),
+                    new SchemaColumn("s", "static", "int", false),
+                    new SchemaColumn("a", "regular", "int", false),
+                    new SchemaColumn("b", "regular", "int", false),
+                    new SchemaColumn("m", "regular", "set<int>", false)),
             new CassandraVersion(5, 0));
 
     /** The row number under which the static column is stored. It sorts before all rows. */
@@ -115,10 +115,10 @@ final class MovingTable {
         }
     }
 
-    Sides sides() {
+    RowSources sides() {
         left.read(millis + random.nextInt(500));
         right.read(millis + random.nextInt(500));
-        return new Sides(left, right);
+        return new RowSources(left, right);
     }
 
     /** The rows that a quorum read in one datacenter returns. */
@@ -138,7 +138,7 @@ final class MovingTable {
         }
 
         @Override
-        public Iterator<RowValues> rows(Stretch stretch, StretchProgress from) {
+        public Iterator<RowValues> readRows(TokenSubrange stretch, SubrangeProgress from) {
             List<RowValues> rows = new ArrayList<>();
             for (Place place : cells.keySet()) {
                 if (place.row() != SHARED && from.last().stream().allMatch(last -> isBehind(place, last))) {
@@ -161,7 +161,7 @@ final class MovingTable {
         }
 
         @Override
-        public CompletionStage<Optional<RowValues>> row(RowKey key) {
+        public CompletionStage<Optional<RowValues>> readRow(RowKey key) {
             int partition = number(key.partition().hexValues().get(0));
             Optional<RowValues> row = key.clustering().isEmpty()
                     ? cells.keySet().stream()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.rows.MovingTable.Place;
-import io.convoy.cassandra.rows.RowComparison.Sides;
+import io.convoy.cassandra.rows.RowComparison.RowSources;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Writes reach two datacenters at different moments, in hundreds of random histories. */
 class RowComparisonTest {
 
-    private static final Stretch RING = new Stretch(Long.MIN_VALUE, Long.MAX_VALUE);
+    private static final TokenSubrange RING = new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE);
     private static final int HISTORIES = 300;
     private static final int PARTITIONS = 6;
     private static final int ROWS = 5;
@@ -31,9 +31,9 @@ class RowComparisonTest {
 
             history.untilItRests(Duration.ofMinutes(5));
 
-            assertThat(history.progress.different()).as("seed %s", seed).isEmpty();
+            assertThat(history.progress.differingKeys()).as("seed %s", seed).isEmpty();
             assertThat(history.progress.isEqual()
-                            || !history.progress.restless().isEmpty())
+                            || !history.progress.constantlyChangingKeys().isEmpty())
                     .as("seed %s: %s", seed, history.progress)
                     .isTrue();
         }
@@ -83,7 +83,7 @@ class RowComparisonTest {
 
             history.untilItRests(Duration.ofMinutes(5));
 
-            assertThat(history.progress.different())
+            assertThat(history.progress.differingKeys())
                     .as("seed %s: %s", seed, history.progress)
                     .singleElement()
                     .asString()
@@ -115,19 +115,19 @@ class RowComparisonTest {
         for (int i = 0; i < 7; i++) {
             history.look(System.nanoTime());
         }
-        StretchProgress before = history.progress;
+        SubrangeProgress before = history.progress;
 
         history.progress = history.comparison.advance(
                 before,
                 RING,
-                new Sides(new SilentSource(), new SilentSource()),
+                new RowSources(new SilentSource(), new SilentSource()),
                 history.table.now(),
                 System.nanoTime());
 
         assertThat(history.progress.rows()).isEqualTo(before.rows()).isPositive();
         assertThat(history.progress.last()).isEqualTo(before.last());
         assertThat(history.progress.failures()).isEqualTo(1);
-        assertThat(history.progress.trouble()).contains("100001 tombstones");
+        assertThat(history.progress.lastFailure()).contains("100001 tombstones");
         history.untilItRests(Duration.ofMinutes(1));
         assertThat(history.progress.isEqual()).isTrue();
         assertThat(history.progress.rows()).isEqualTo(PARTITIONS * ROWS + ROWS);
@@ -140,7 +140,7 @@ class RowComparisonTest {
         history.table.writeLeftOnly(STILL, "a", 77);
         history.pass(5_000);
         history.look(System.nanoTime() + Duration.ofMinutes(1).toNanos());
-        history.progress = history.progress.failed("It timed out once");
+        history.progress = history.progress.withFailure("It timed out once");
 
         history.look(System.nanoTime());
 
@@ -153,12 +153,12 @@ class RowComparisonTest {
     private static final class SilentSource implements RowSource {
 
         @Override
-        public Iterator<RowValues> rows(Stretch stretch, StretchProgress from) {
+        public Iterator<RowValues> readRows(TokenSubrange stretch, SubrangeProgress from) {
             throw new UnreachableException("Scanned over 100001 tombstones");
         }
 
         @Override
-        public CompletionStage<Optional<RowValues>> row(RowKey key) {
+        public CompletionStage<Optional<RowValues>> readRow(RowKey key) {
             throw new UnreachableException("Scanned over 100001 tombstones");
         }
     }
@@ -172,7 +172,7 @@ class RowComparisonTest {
 
         history.untilItRests(Duration.ofMinutes(2));
 
-        assertThat(history.progress.different()).hasSizeBetween(50, 60);
+        assertThat(history.progress.differingKeys()).hasSizeBetween(50, 60);
         assertThat(history.progress.ended()).isFalse();
     }
 
@@ -182,7 +182,7 @@ class RowComparisonTest {
         private final Random random;
         private final MovingTable table;
         private final RowComparison comparison = new RowComparison(MovingTable.SHAPE);
-        private StretchProgress progress = StretchProgress.notBegun();
+        private SubrangeProgress progress = SubrangeProgress.notStarted();
         private boolean writes = true;
 
         History(int seed) {

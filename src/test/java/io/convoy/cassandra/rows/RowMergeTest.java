@@ -24,15 +24,15 @@ class RowMergeTest {
             List<Integer> right = some(random);
             Set<Integer> untold = new TreeSet<>(left);
             untold.addAll(right);
-            RowMerge merge = new RowMerge(MovingTable.SHAPE, rows(left), rows(right), Optional.empty());
+            RowMergeIterator merge = new RowMergeIterator(MovingTable.SHAPE, rows(left), rows(right), Optional.empty());
             while (merge.hasNext()) {
                 RowPair pair = merge.next();
-                if (!pair.shared()) {
-                    int row = number(pair.any());
+                if (!pair.staticRow()) {
+                    int row = number(pair.anyPresentRow());
                     untold.remove(row);
                     assertThat(untold)
                             .as("seed %s: %s and %s, behind %s", seed, left, right, row)
-                            .allMatch(other -> !pair.settled() || other > row);
+                            .allMatch(other -> !pair.resumable() || other > row);
                 }
             }
             assertThat(untold).isEmpty();
@@ -47,7 +47,7 @@ class RowMergeTest {
     }
 
     private static int number(RowValues row) {
-        return Optional.ofNullable(row.at(2)).orElseThrow().getInt(0);
+        return Optional.ofNullable(row.bytesAt(2)).orElseThrow().getInt(0);
     }
 
     /** Of one partition, with nothing but their keys. */

@@ -2,7 +2,7 @@ package io.convoy.cassandra.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.rows.RowDifference.Claim;
+import io.convoy.cassandra.rows.RowDifference.ColumnMismatch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class SuspectTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
-    private static final RowDifference LOST = new RowDifference(List.of(new Claim("amount:right has 5", 10, 5)));
+    private static final RowDifference LOST = new RowDifference(List.of(new ColumnMismatch("amount:right has 5", 10, 5)));
 
     @Test
     void aRowThatIsSeldomLookedAtIsDifferentAndNeverCalledRestless() {
-        Suspect second = Suspect.of(17, LOST, NOON)
-                .after(Optional.of(LOST), NOON.plusSeconds(90))
+        SuspectRow second = SuspectRow.of(17, LOST, NOON)
+                .afterRecheck(Optional.of(LOST), NOON.plusSeconds(90))
                 .orElseThrow();
-        Suspect third = second.after(Optional.of(LOST), NOON.plusSeconds(180)).orElseThrow();
+        SuspectRow third = second.afterRecheck(Optional.of(LOST), NOON.plusSeconds(180)).orElseThrow();
 
-        assertThat(second.isRestless()).isFalse();
+        assertThat(second.isConstantlyChanging()).isFalse();
         assertThat(second.isDifferent()).isFalse();
         assertThat(third.isDifferent()).isTrue();
     }

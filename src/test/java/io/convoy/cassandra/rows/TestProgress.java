@@ -17,38 +17,38 @@ public final class TestProgress {
 
     private TestProgress() {}
 
-    public static StretchProgress different() {
-        return with(new Suspect(17, "amount:left has 1", 5, NOON, NOON.plusSeconds(20), 3));
+    public static SubrangeProgress different() {
+        return with(new SuspectRow(17, "amount:left has 1", 5, NOON, NOON.plusSeconds(20), 3));
     }
 
-    public static StretchProgress restless() {
-        return with(new Suspect(17, "amount:left has 1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1));
+    public static SubrangeProgress restless() {
+        return with(new SuspectRow(17, "amount:left has 1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1));
     }
 
     /**
      * Returns a subrange with the given number of constantly changing rows, followed by rows that have not been read.
      */
-    public static StretchProgress restless(int rows) {
-        Suspect hot = new Suspect(17, "clicks:1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1);
-        Map<RowKey, Suspect> suspects = new HashMap<>();
+    public static SubrangeProgress restless(int rows) {
+        SuspectRow hot = new SuspectRow(17, "clicks:1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1);
+        Map<RowKey, SuspectRow> suspects = new HashMap<>();
         for (int row = 0; row < rows; row++) {
             suspects.put(new RowKey(new PartitionKey(List.of("%08x".formatted(row))), List.of()), hot);
         }
-        return new StretchProgress(17, Optional.of(KEY), 10, false, 0, "", suspects);
+        return new SubrangeProgress(17, Optional.of(KEY), 10, false, 0, "", suspects);
     }
 
     /** Returns a subrange whose comparison stopped after a row with a composite partition key. */
-    public static StretchProgress cutShort() {
+    public static SubrangeProgress cutShort() {
         RowKey last = new RowKey(new PartitionKey(List.of("01ff", "")), List.of("", "2a"));
-        return new StretchProgress(
+        return new SubrangeProgress(
                 -42, Optional.of(last), 1_000, false, 2, "too slow", Map.of(last, suspect(), KEY, suspect()));
     }
 
-    private static Suspect suspect() {
-        return new Suspect(17, "amount:left has 1", Long.MIN_VALUE, NOON, NOON, 1);
+    private static SuspectRow suspect() {
+        return new SuspectRow(17, "amount:left has 1", Long.MIN_VALUE, NOON, NOON, 1);
     }
 
-    private static StretchProgress with(Suspect suspect) {
-        return new StretchProgress(0, Optional.empty(), 10, true, 0, "", Map.of(KEY, suspect));
+    private static SubrangeProgress with(SuspectRow suspect) {
+        return new SubrangeProgress(0, Optional.empty(), 10, true, 0, "", Map.of(KEY, suspect));
     }
 }

@@ -13,7 +13,7 @@ class EffectiveSettingsTest {
 
     @Test
     void anOrderRepeatsWhatMattersButNothingOfTheHostNoDefaultsAndNoFormerNames() {
-        assertThat(secured().portable())
+        assertThat(secured().portableSettings())
                 .containsOnlyKeys(
                         "authenticator",
                         "authorizer",
@@ -31,7 +31,7 @@ class EffectiveSettingsTest {
                         "server_encryption_options.internode_encryption",
                         "storage_port",
                         "user_defined_functions_enabled");
-        assertThat(secured("read_request_timeout=8s").portable()).containsEntry("read_request_timeout", "8s");
+        assertThat(secured("read_request_timeout=8s").portableSettings()).containsEntry("read_request_timeout", "8s");
     }
 
     @Test
@@ -43,7 +43,7 @@ class EffectiveSettingsTest {
                 "authenticator.parameters={filter=[a, ldap.url=ldap://x, bind_pass=hunter2}");
 
         assertThat(settings.toString()).doesNotContain("hunter2");
-        assertThat(settings.portable())
+        assertThat(settings.portableSettings())
                 .containsEntry("client_encryption_options.keystore", "/etc/ssl/node.p12")
                 .containsEntry(
                         "client_encryption_options.keystore_password",
@@ -61,7 +61,7 @@ class EffectiveSettingsTest {
                                 "default_compaction.parameters={\"scaling_parameters\":\"T4, L10\"}",
                                 "hints_compression.parameters={levels=a, b, size=4}",
                                 "memtable.configurations={trie=TrieMemtable{shards=4}, default=trie+}")
-                        .portable())
+                        .portableSettings())
                 .containsEntry("table_properties_warned", "[\"comment\",\"caching\"]")
                 .containsEntry("read_consistency_levels_warned", "[\"ALL\"]")
                 .containsEntry("default_compaction.parameters.scaling_parameters", "T4, L10")
@@ -76,14 +76,14 @@ class EffectiveSettingsTest {
         assertThat(secured(
                                 "audit_logging_options.logger.class_name=BinAuditLogger",
                                 "audit_logging_options.logger.parameters={a=b}")
-                        .portable())
+                        .portableSettings())
                 .containsEntry("audit_logging_options.logger.class_name", "BinAuditLogger");
     }
 
     @Test
     void aReplacedValueTakesItsDependentsAlong() {
         assertThat(secured("authenticator.parameters={a=b}")
-                        .with(Map.of("commitlog_sync", "batch", "authenticator", "Other"))
+                        .withOverrides(Map.of("commitlog_sync", "batch", "authenticator", "Other"))
                         .values())
                 .doesNotContainKeys("commitlog_sync_period", "authenticator.parameters.a");
     }

@@ -20,12 +20,12 @@ class TokenLayoutTest {
     @CsvSource({"48, 3, 16", "48, 3, 1", "6, 2, 256", "7, 1, 4", "10, 5, 4", "1, 1, 1"})
     void inEqualRacksEveryNodeOwnsTheSameForAnyReplicationFactor(int nodes, int rackCount, int perNode) {
         Map<String, String> racks = racks(nodes, rackCount);
-        NavigableMap<Long, String> ring = ring(TokenLayout.of(racks, 3).tokens(perNode, "orders/new", Set.of()));
+        NavigableMap<Long, String> ring = ring(TokenLayout.of(racks, 3).assignTokens(perNode, "orders/new", Set.of()));
 
         assertThat(ring).hasSize(nodes * perNode);
         for (int replicas = 1; replicas <= 5; replicas++) {
             double due = Math.min(1, (double) replicas / nodes);
-            assertThat(TokenOwnership.shares(ring, racks, replicas).values())
+            assertThat(TokenOwnership.computeShares(ring, racks, replicas).values())
                     .hasSize(nodes)
                     .allSatisfy(share -> assertThat(share).isCloseTo(due, within(1e-9)));
         }
@@ -37,7 +37,7 @@ class TokenLayoutTest {
         TokenLayout layout = TokenLayout.of(racks, 3);
 
         assertThat(layout.largestShare()).isCloseTo(0.5, within(1e-9));
-        assertThat(TokenOwnership.shares(ring(layout.tokens(16, "new", Set.of())), racks, 3))
+        assertThat(TokenOwnership.computeShares(ring(layout.assignTokens(16, "new", Set.of())), racks, 3))
                 .allSatisfy((node, share) ->
                         assertThat(share).isCloseTo("r0".equals(racks.get(node)) ? 1.0 / 3 : 0.5, within(1e-9)));
     }
@@ -45,11 +45,11 @@ class TokenLayoutTest {
     @Test
     void tokensAreTheSameEachTimeAndNeverThoseOfTheRing() {
         TokenLayout layout = TokenLayout.of(racks(3, 3), 3);
-        Set<Long> first = ring(layout.tokens(4, "new", Set.of())).keySet();
+        Set<Long> first = ring(layout.assignTokens(4, "new", Set.of())).keySet();
 
-        assertThat(ring(layout.tokens(4, "new", Set.of(7L))).keySet()).isEqualTo(first);
-        assertThat(ring(layout.tokens(4, "new", first)).keySet()).hasSize(12).doesNotContainAnyElementsOf(first);
-        assertThat(ring(layout.tokens(4, "newer", Set.of())).keySet()).doesNotContainAnyElementsOf(first);
+        assertThat(ring(layout.assignTokens(4, "new", Set.of(7L))).keySet()).isEqualTo(first);
+        assertThat(ring(layout.assignTokens(4, "new", first)).keySet()).hasSize(12).doesNotContainAnyElementsOf(first);
+        assertThat(ring(layout.assignTokens(4, "newer", Set.of())).keySet()).doesNotContainAnyElementsOf(first);
     }
 
     private static Map<String, String> racks(int nodes, int racks) {

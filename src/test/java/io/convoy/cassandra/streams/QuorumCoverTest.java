@@ -47,11 +47,11 @@ class QuorumCoverTest {
 
     @Test
     void theRuleOfPositionsFailsWhereItIsKnownToFail() {
-        assertThat(cover(5, 3).holds(positions(5, 3))).isFalse();
-        assertThat(cover(3, 1).holds(positions(3, 1))).isFalse();
-        assertThat(cover(5, 7).holds(positions(5, 7))).isFalse();
-        assertThat(cover(3, 5).holds(positions(3, 5))).isTrue();
-        assertThat(cover(3, 3).holds(positions(3, 3))).isTrue();
+        assertThat(cover(5, 3).isSatisfiedBy(positions(5, 3))).isFalse();
+        assertThat(cover(3, 1).isSatisfiedBy(positions(3, 1))).isFalse();
+        assertThat(cover(5, 7).isSatisfiedBy(positions(5, 7))).isFalse();
+        assertThat(cover(3, 5).isSatisfiedBy(positions(3, 5))).isTrue();
+        assertThat(cover(3, 3).isSatisfiedBy(positions(3, 3))).isTrue();
     }
 
     @Test
@@ -65,9 +65,9 @@ class QuorumCoverTest {
             cover.targets().forEach(target -> done.put(target, some(cover.sources(), random, 0.2)));
 
             Optional<Map<String, Set<String>>> reads =
-                    new SourceChoice(cover, racks(cover, random), up).choose(copy(done));
+                    new SourceSelector(cover, racks(cover, random), up).selectSources(copy(done));
 
-            boolean possible = cover.holds(all(cover, up, done));
+            boolean possible = cover.isSatisfiedBy(all(cover, up, done));
             assertThat(reads.isPresent()).isEqualTo(possible);
             refused += possible ? 0 : 1;
             reads.ifPresent(chosen -> check(cover, chosen, done, up));
@@ -98,10 +98,10 @@ class QuorumCoverTest {
 
         assertThat(reads.values()).allMatch(up::containsAll).noneMatch(Set::isEmpty);
         Set<String> lessThanHalf = Set.copyOf(cover.sources().subList(0, (sources - 1) / 2));
-        assertThat(new SourceChoice(cover, Map.of(), lessThanHalf).choose(Map.of()))
+        assertThat(new SourceSelector(cover, Map.of(), lessThanHalf).selectSources(Map.of()))
                 .isEmpty();
         if (sources < 20) {
-            check(cover, reads, copy(cover.noReads()), up);
+            check(cover, reads, copy(cover.emptyReads()), up);
         }
     }
 
@@ -113,9 +113,9 @@ class QuorumCoverTest {
             QuorumCover cover = cover(1 + random.nextInt(LARGEST_FACTOR), 1 + random.nextInt(LARGEST_FACTOR));
             Map<String, Set<String>> reads = new HashMap<>();
             cover.targets().forEach(target -> reads.put(target, some(cover.sources(), random, 0.4)));
-            if (cover.mostDeficit(reads) == 0) {
+            if (cover.estimateMaxDeficit(reads) == 0) {
                 safe++;
-                assertThat(cover.deficit(reads)).as("%s with %s", cover, reads).isZero();
+                assertThat(cover.computeDeficit(reads)).as("%s with %s", cover, reads).isZero();
             }
         }
         assertThat(safe).isGreaterThan(ROUNDS / 20);
@@ -141,13 +141,13 @@ class QuorumCoverTest {
         Map<String, Set<String>> reads = choose(cover, Map.of(), Set.of("s0", "s1"), Map.of());
 
         assertThat(reads.values().stream().mapToInt(Set::size).sum()).isEqualTo(4);
-        assertThat(cover.holds(reads)).isTrue();
+        assertThat(cover.isSatisfiedBy(reads)).isTrue();
         assertThat(reads.values().stream().flatMap(Set::stream)).doesNotContain("s2");
     }
 
     @Test
     void twoOfThreeSourcesDownIsTooMany() {
-        assertThat(new SourceChoice(cover(3, 3), Map.of(), Set.of("s0")).choose(Map.of()))
+        assertThat(new SourceSelector(cover(3, 3), Map.of(), Set.of("s0")).selectSources(Map.of()))
                 .isEmpty();
     }
 
@@ -169,7 +169,7 @@ class QuorumCoverTest {
                         .collect(Collectors.toSet()),
                 Map.of());
 
-        assertThat(cover.holds(reads)).isTrue();
+        assertThat(cover.isSatisfiedBy(reads)).isTrue();
         assertThat(reads.get(open)).doesNotContain(itsSource);
     }
 
@@ -184,16 +184,16 @@ class QuorumCoverTest {
                             || java.util.Objects.requireNonNull(done.get(target))
                                     .contains(source));
         });
-        for (Set<String> written : subsets(cover.sources(), QuorumCover.quorum(cover.sourceFactor()))) {
+        for (Set<String> written : subsets(cover.sources(), QuorumCover.quorumSize(cover.sourceFactor()))) {
             assertThat(reads.values().stream().filter(sources -> Collections.disjoint(sources, written)))
                     .as("new replicas that lack a write on %s with %s", written, reads)
-                    .hasSizeLessThan(QuorumCover.quorum(cover.targetFactor()));
+                    .hasSizeLessThan(QuorumCover.quorumSize(cover.targetFactor()));
         }
     }
 
     private static Map<String, Set<String>> choose(
             QuorumCover cover, Map<String, Set<String>> done, Set<String> up, Map<String, String> racks) {
-        return new SourceChoice(cover, racks, up).choose(copy(done)).orElseThrow();
+        return new SourceSelector(cover, racks, up).selectSources(copy(done)).orElseThrow();
     }
 
     private static Map<String, Set<String>> positions(int sources, int targets) {

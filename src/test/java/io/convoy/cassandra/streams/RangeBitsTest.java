@@ -16,19 +16,19 @@ class RangeBitsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7, 33, 3_000, RANGES})
     void rangesAreTheSameAfterTheyWereWrittenAndRead(int apart) {
-        assertThat(RangeBits.read(RangeBits.write(every(apart)))).isEqualTo(every(apart));
-        assertThat(RangeBits.read(RangeBits.write(new BitSet()))).isEqualTo(new BitSet());
+        assertThat(RangeSetCodec.decode(RangeSetCodec.encode(every(apart)))).isEqualTo(every(apart));
+        assertThat(RangeSetCodec.decode(RangeSetCodec.encode(new BitSet()))).isEqualTo(new BitSet());
     }
 
     @Test
     void theFewRangesThatTwoNodesOfALargeRingShareTakeLittleRoom() {
-        assertThat(RangeBits.write(every(3_000)).length()).isLessThan(100);
-        assertThat(RangeBits.write(every(1)).length()).isEqualTo(RANGES / 4);
+        assertThat(RangeSetCodec.encode(every(3_000)).length()).isLessThan(100);
+        assertThat(RangeSetCodec.encode(every(1)).length()).isEqualTo(RANGES / 4);
     }
 
     @Test
     void whatWasWrittenBitByBitIsReadToo() {
-        assertThat(RangeBits.read("ff01").cardinality()).isEqualTo(9);
+        assertThat(RangeSetCodec.decode("ff01").cardinality()).isEqualTo(9);
     }
 
     private static BitSet every(int apart) {

@@ -27,7 +27,7 @@ class RebuildPlanTest {
 
     @Test
     void withOneRackEachANodeMakesOneCallPerKeyspace() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
 
         Map<String, List<RebuildCall>> calls = calls(orders, new StreamedRanges(orders), ALL_UP, NO_LIMIT);
 
@@ -40,7 +40,7 @@ class RebuildPlanTest {
 
     @Test
     void aCallHasNoMoreBytesThanItMay() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
 
         List<RebuildCall> calls =
                 calls(orders, new StreamedRanges(orders), ALL_UP, 1_000).getOrDefault("t1", List.of());
@@ -50,14 +50,14 @@ class RebuildPlanTest {
 
     @Test
     void whatIsDoneIsNotPlannedAgainAndTheEndIsComplete() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         int calls = 0;
         RebuildPlan plan = RebuildPlan.of(orders, ledger, ALL_UP);
         while (!plan.isComplete()) {
-            String target = plan.incomplete().iterator().next();
-            ledger.done(
-                    new CallSchedule(plan, ledger, List.of(), 700).next(target).orElseThrow());
+            String target = plan.incompleteTargets().iterator().next();
+            ledger.recordCompleted(
+                    new CallSchedule(plan, ledger, List.of(), 700).nextCall(target).orElseThrow());
             calls++;
             plan = RebuildPlan.of(orders, ledger, ALL_UP);
         }
@@ -67,120 +67,120 @@ class RebuildPlanTest {
 
     @Test
     void whenASourceGoesDownTheRestIsReadFromOthersAndTheCoverHolds() {
-        KeyspaceCopy orders = copy("orders", 24, 0);
+        KeyspaceToRebuild orders = copy("orders", 24, 0);
         StreamedRanges ledger = new StreamedRanges(List.of(orders));
         Map<String, Map<TokenRange, Set<String>>> reads = new TreeMap<>();
         calls(List.of(orders), ledger, ALL_UP, 1_000).values().forEach(calls -> {
-            ledger.done(calls.get(0));
+            ledger.recordCompleted(calls.get(0));
             note(calls.get(0), reads);
         });
 
         Map<String, List<RebuildCall>> after = calls(List.of(orders), ledger, Set.of("s1", "s3"), 1_000);
 
         after.values().forEach(calls -> calls.forEach(call -> note(call, reads)));
-        assertThat(RebuildPlan.of(List.of(orders), ledger, Set.of("s1", "s3")).uncovered())
+        assertThat(RebuildPlan.of(List.of(orders), ledger, Set.of("s1", "s3")).uncoveredRanges())
                 .isEmpty();
         assertThat(after.values().stream().flatMap(List::stream))
                 .noneMatch(call -> call.sources().contains("s2"));
-        for (OwnedRange owned : orders.usual().ranges()) {
+        for (OwnedRange owned : orders.defaultAssignment().ranges()) {
             Map<String, Set<String>> ofRange = TARGETS.stream()
                     .collect(Collectors.toMap(target -> target, target -> reads.getOrDefault(target, Map.of())
                             .getOrDefault(owned.range(), Set.of())));
-            assertThat(orders.usual().ring().cover(owned, TestCopies.sides()).holds(ofRange))
+            assertThat(orders.defaultAssignment().ring().createQuorumCover(owned, TestCopies.sides()).isSatisfiedBy(ofRange))
                     .isTrue();
         }
     }
 
     @Test
     void withTwoSourcesDownItWaitsForThem() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 3, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 3, 0));
 
         RebuildPlan plan = RebuildPlan.of(orders, new StreamedRanges(orders), Set.of("s1"));
 
-        assertThat(plan.uncovered()).hasSize(3).allSatisfy(uncovered -> assertThat(uncovered.down())
+        assertThat(plan.uncoveredRanges()).hasSize(3).allSatisfy(uncovered -> assertThat(uncovered.downSources())
                 .containsExactly("s2", "s3"));
         assertThat(plan.isComplete()).isFalse();
     }
 
     @Test
     void theLedgerIsTheSameAfterItWasWrittenAndRead() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 24, 0), copy("carts", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0), copy("carts", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         calls(orders, ledger, ALL_UP, 1_000)
                 .getOrDefault("t2", List.of())
                 .subList(0, 4)
-                .forEach(ledger::done);
+                .forEach(ledger::recordCompleted);
         calls(orders, ledger, Set.of("s1", "s2"), 1_000)
                 .getOrDefault("t3", List.of())
                 .subList(0, 1)
-                .forEach(ledger::done);
+                .forEach(ledger::recordCompleted);
 
-        StreamedRanges again = StreamedRanges.read(orders, ledger.written(HOST_IDS), HOST_IDS);
+        StreamedRanges again = StreamedRanges.restore(orders, ledger.toStored(HOST_IDS), HOST_IDS);
 
-        assertThat(again.written(HOST_IDS)).isEqualTo(ledger.written(HOST_IDS));
+        assertThat(again.toStored(HOST_IDS)).isEqualTo(ledger.toStored(HOST_IDS));
         assertThat(calls(orders, again, ALL_UP, 1_000)).isEqualTo(calls(orders, ledger, ALL_UP, 1_000));
     }
 
     @Test
     void whatIsCompleteTakesNextToNoRoomHoweverManyKeyspacesThereAre() {
-        List<KeyspaceCopy> keyspaces = IntStream.range(0, 50)
+        List<KeyspaceToRebuild> keyspaces = IntStream.range(0, 50)
                 .mapToObj(i -> copy("keyspace_" + i, 2_400, 0))
                 .toList();
         StreamedRanges ledger = new StreamedRanges(keyspaces);
-        calls(keyspaces, ledger, ALL_UP, NO_LIMIT).getOrDefault("t2", List.of()).forEach(ledger::done);
+        calls(keyspaces, ledger, ALL_UP, NO_LIMIT).getOrDefault("t2", List.of()).forEach(ledger::recordCompleted);
 
-        WrittenRanges.Node node = ledger.written(HOST_IDS).nodes().getOrDefault("t2", NOTHING);
+        StoredStreamedRanges.StoredNodeRanges node = ledger.toStored(HOST_IDS).nodes().getOrDefault("t2", NOTHING);
 
         assertThat(node.complete()).hasSizeLessThan(20);
         assertThat(node.reads()).isEmpty();
-        assertThat(RebuildPlan.of(keyspaces, ledger, ALL_UP).incomplete()).containsExactly("t1", "t3");
+        assertThat(RebuildPlan.of(keyspaces, ledger, ALL_UP).incompleteTargets()).containsExactly("t1", "t3");
     }
 
-    private static final WrittenRanges.Node NOTHING = new WrittenRanges.Node("", "", Map.of());
+    private static final StoredStreamedRanges.StoredNodeRanges NOTHING = new StoredStreamedRanges.StoredNodeRanges("", "", Map.of());
 
     @Test
     void whatWasStreamedOnAnotherRingOrToAReplacedNodeCountsNoMore() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
-        calls(orders, ledger, ALL_UP, NO_LIMIT).values().forEach(calls -> calls.forEach(ledger::done));
-        WrittenRanges written = ledger.written(HOST_IDS);
-        List<KeyspaceCopy> moved = List.of(copy("orders", 24, 5));
+        calls(orders, ledger, ALL_UP, NO_LIMIT).values().forEach(calls -> calls.forEach(ledger::recordCompleted));
+        StoredStreamedRanges written = ledger.toStored(HOST_IDS);
+        List<KeyspaceToRebuild> moved = List.of(copy("orders", 24, 5));
         Map<String, String> replaced = new HashMap<>(HOST_IDS);
         replaced.put("t2", "another");
 
-        RebuildPlan onMovedRing = RebuildPlan.of(moved, StreamedRanges.read(moved, written, HOST_IDS), ALL_UP);
-        RebuildPlan afterReplacement = RebuildPlan.of(orders, StreamedRanges.read(orders, written, replaced), ALL_UP);
+        RebuildPlan onMovedRing = RebuildPlan.of(moved, StreamedRanges.restore(moved, written, HOST_IDS), ALL_UP);
+        RebuildPlan afterReplacement = RebuildPlan.of(orders, StreamedRanges.restore(orders, written, replaced), ALL_UP);
 
-        assertThat(onMovedRing.incomplete()).containsExactlyElementsOf(TARGETS);
-        assertThat(afterReplacement.incomplete()).containsExactly("t2");
+        assertThat(onMovedRing.incompleteTargets()).containsExactlyElementsOf(TARGETS);
+        assertThat(afterReplacement.incompleteTargets()).containsExactly("t2");
     }
 
     @Test
     void aCallIsTheSameAfterItWasWrittenAndReadUnlessTheRingHasChanged() {
-        List<KeyspaceCopy> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         RebuildCall call = calls(orders, ledger, Set.of("s1", "s3"), 1_000)
                 .getOrDefault("t2", List.of())
                 .get(0);
-        Map<String, String> text = ledger.written(call);
+        Map<String, String> text = ledger.encodeCall(call);
 
-        assertThat(ledger.call("t2", "orders", text, ledger.written(HOST_IDS))).contains(call);
+        assertThat(ledger.decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS))).contains(call);
         assertThat(new StreamedRanges(List.of(copy("orders", 24, 5)))
-                        .call("t2", "orders", text, ledger.written(HOST_IDS)))
+                        .decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS)))
                 .isEmpty();
     }
 
     private static Map<String, List<RebuildCall>> calls(
-            List<KeyspaceCopy> copies, StreamedRanges ledger, Set<String> up, long bytesPerCall) {
+            List<KeyspaceToRebuild> copies, StreamedRanges ledger, Set<String> up, long bytesPerCall) {
         RebuildPlan plan = RebuildPlan.of(copies, ledger, up);
         CallSchedule schedule = new CallSchedule(plan, ledger, List.of(), bytesPerCall);
         Map<String, List<RebuildCall>> calls = new TreeMap<>();
-        for (String target : plan.incomplete()) {
+        for (String target : plan.incompleteTargets()) {
             List<RebuildCall> ofTarget = new ArrayList<>();
-            Optional<RebuildCall> next = schedule.next(target);
+            Optional<RebuildCall> next = schedule.nextCall(target);
             while (next.isPresent()) {
                 ofTarget.add(next.get());
-                next = schedule.next(target);
+                next = schedule.nextCall(target);
             }
             calls.put(target, ofTarget);
         }

@@ -19,7 +19,7 @@ public final class SimulatedRing {
      * The cached source selections, keyed by replication factors. Selecting again for each of hundreds of rings would
      * take minutes.
      */
-    private static final Map<List<Integer>, KnownChoices> CHOICES = new ConcurrentHashMap<>();
+    private static final Map<List<Integer>, SourceSelectionCache> CHOICES = new ConcurrentHashMap<>();
 
     private final TreeMap<Long, String> owners = new TreeMap<>();
     private final Map<String, String> racks = new HashMap<>();
@@ -45,8 +45,8 @@ public final class SimulatedRing {
         }
     }
 
-    public Sides sides() {
-        return new Sides(sources, targets, racks);
+    public RebuildNodes sides() {
+        return new RebuildNodes(sources, targets, racks);
     }
 
     public Map<String, String> hostIds() {
@@ -55,10 +55,10 @@ public final class SimulatedRing {
         return hostIds;
     }
 
-    public UsualReads reads(int sourceFactor, int targetFactor) {
-        KnownChoices choices =
-                CHOICES.computeIfAbsent(List.of(sourceFactor, targetFactor), ignored -> new KnownChoices());
-        return new UsualReads(replicas(sourceFactor, targetFactor), sides(), choices);
+    public DefaultSourceAssignment reads(int sourceFactor, int targetFactor) {
+        SourceSelectionCache choices =
+                CHOICES.computeIfAbsent(List.of(sourceFactor, targetFactor), ignored -> new SourceSelectionCache());
+        return new DefaultSourceAssignment(replicas(sourceFactor, targetFactor), sides(), choices);
     }
 
     ReplicaRing replicas(int sourceFactor, int targetFactor) {

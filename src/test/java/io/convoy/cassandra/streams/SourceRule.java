@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 enum SourceRule {
     CONVOY {
         @Override
-        BitSet reads(QuorumCover cover, UsualReads usual) {
-            return usual.choose(cover, usual.sides().sources(), new BitSet()).orElseGet(BitSet::new);
+        BitSet reads(QuorumCover cover, DefaultSourceAssignment usual) {
+            return usual.selectReads(cover, usual.rebuildNodes().sources(), new BitSet()).orElseGet(BitSet::new);
         }
     },
     /**
@@ -23,8 +23,8 @@ enum SourceRule {
      */
     PLAIN {
         @Override
-        BitSet reads(QuorumCover cover, UsualReads usual) {
-            Map<String, String> racks = usual.sides().racks();
+        BitSet reads(QuorumCover cover, DefaultSourceAssignment usual) {
+            Map<String, String> racks = usual.rebuildNodes().racks();
             return each(cover, target -> IntStream.range(0, cover.sources().size())
                     .filter(source -> String.valueOf(racks.get(cover.sources().get(source)))
                             .equals(racks.get(cover.targets().get(target))))
@@ -35,14 +35,14 @@ enum SourceRule {
     /** Reads from the source replica at the same position in ring order. */
     POSITION {
         @Override
-        BitSet reads(QuorumCover cover, UsualReads usual) {
+        BitSet reads(QuorumCover cover, DefaultSourceAssignment usual) {
             return each(cover, target -> target % cover.sources().size());
         }
     };
 
     private static final Map<List<Object>, Double> FOUND = new HashMap<>();
 
-    abstract BitSet reads(QuorumCover cover, UsualReads usual);
+    abstract BitSet reads(QuorumCover cover, DefaultSourceAssignment usual);
 
     private static BitSet each(QuorumCover cover, java.util.function.IntUnaryOperator source) {
         BitSet reads = new BitSet();
@@ -79,7 +79,7 @@ enum SourceRule {
 
     private static int[] quorums(int replicas) {
         return IntStream.range(0, 1 << replicas)
-                .filter(set -> Integer.bitCount(set) == QuorumCover.quorum(replicas))
+                .filter(set -> Integer.bitCount(set) == QuorumCover.quorumSize(replicas))
                 .toArray();
     }
 }

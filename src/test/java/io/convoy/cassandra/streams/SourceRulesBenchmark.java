@@ -57,10 +57,10 @@ class SourceRulesBenchmark {
         });
     }
 
-    private static void tell(String what, int rings, Function<Random, UsualReads> ring) {
+    private static void tell(String what, int rings, Function<Random, DefaultSourceAssignment> ring) {
         Map<SourceRule, List<Result>> results = new EnumMap<>(SourceRule.class);
         for (int seed = 0; seed < rings; seed++) {
-            UsualReads usual = ring.apply(new Random(seed));
+            DefaultSourceAssignment usual = ring.apply(new Random(seed));
             for (SourceRule rule : SourceRule.values()) {
                 results.computeIfAbsent(rule, ignored -> new ArrayList<>()).add(result(rule, usual));
             }
@@ -83,22 +83,22 @@ class SourceRulesBenchmark {
         return new Layout(nodes, 1 + random.nextInt(256), 1 + random.nextInt(Math.min(5, nodes)));
     }
 
-    private static Result result(SourceRule rule, UsualReads usual) {
-        Map<String, String> racks = usual.sides().racks();
+    private static Result result(SourceRule rule, DefaultSourceAssignment usual) {
+        Map<String, String> racks = usual.rebuildNodes().racks();
         double safe = 0;
         double found = 0;
         double all = 0;
         double between = 0;
         for (int i = 0; i < usual.ranges().size(); i++) {
             OwnedRange owned = usual.ranges().get(i);
-            QuorumCover cover = usual.ring().cover(owned, usual.sides());
+            QuorumCover cover = usual.ring().createQuorumCover(owned, usual.rebuildNodes());
             BitSet reads = rule.reads(cover, usual);
             double share = SourceRule.found(cover, reads);
             found += share;
             safe += share == 1 ? 1 : 0;
-            all += usual.share(i) * reads.cardinality();
+            all += usual.shareOf(i) * reads.cardinality();
             int sources = cover.sources().size();
-            between += usual.share(i)
+            between += usual.shareOf(i)
                     * reads.stream()
                             .filter(read -> !String.valueOf(
                                             racks.get(cover.sources().get(read % sources)))
@@ -119,8 +119,8 @@ class SourceRulesBenchmark {
             StringBuilder row = new StringBuilder("| **" + source + "** |");
             for (int target = 1; target <= 7; target++) {
                 QuorumCover cover = new QuorumCover(names("s", source), names("t", target), source, target);
-                int copies = new SourceChoice(cover, Map.of(), Set.copyOf(cover.sources()))
-                        .choose(Map.of()).orElseThrow().values().stream()
+                int copies = new SourceSelector(cover, Map.of(), Set.copyOf(cover.sources()))
+                        .selectSources(Map.of()).orElseThrow().values().stream()
                                 .mapToInt(Set::size)
                                 .sum();
                 row.append(' ').append(copies).append(" |");
@@ -141,19 +141,19 @@ class SourceRulesBenchmark {
         long[] millis = IntStream.range(0, 5)
                 .mapToLong(round -> {
                     long before = cpuNanos();
-                    UsualReads usual = new UsualReads(replicas, ring.sides());
-                    List<KeyspaceCopy> copies = List.of(new KeyspaceCopy("orders", usual, 10_000_000_000_000L));
+                    DefaultSourceAssignment usual = new DefaultSourceAssignment(replicas, ring.sides());
+                    List<KeyspaceToRebuild> copies = List.of(new KeyspaceToRebuild("orders", usual, 10_000_000_000_000L));
                     assertThat(RebuildPlan.of(
                                             copies,
                                             new StreamedRanges(copies),
                                             ring.sides().sources())
-                                    .incomplete())
+                                    .incompleteTargets())
                             .hasSize(1_000);
                     return (cpuNanos() - before) / 1_000_000;
                 })
                 .toArray();
         long before = heap();
-        UsualReads kept = new UsualReads(replicas, ring.sides());
+        DefaultSourceAssignment kept = new DefaultSourceAssignment(replicas, ring.sides());
 
         System.out.printf(
                 "1,000 to 1,000 nodes with 16 tokens, %d ranges: planned in %d ms of processor time (the first time %d ms), %d MiB%n",

@@ -13,23 +13,23 @@ public final class StreamBounds {
     private StreamBounds() {}
 
     /** Returns the lower bound for Convoy's source selection. */
-    public static double least(List<KeyspaceCopy> keyspaces, double bytesPerSecond) {
+    public static double least(List<KeyspaceToRebuild> keyspaces, double bytesPerSecond) {
         return seconds(keyspaces, SourceRule.CONVOY, bytesPerSecond);
     }
 
     /** Returns the lower bound for plain rebuild. It is also the actual duration if all nodes start at once. */
-    public static double plain(List<KeyspaceCopy> keyspaces, double bytesPerSecond) {
+    public static double plain(List<KeyspaceToRebuild> keyspaces, double bytesPerSecond) {
         return seconds(keyspaces, SourceRule.PLAIN, bytesPerSecond);
     }
 
-    private static double seconds(List<KeyspaceCopy> keyspaces, SourceRule rule, double bytesPerSecond) {
+    private static double seconds(List<KeyspaceToRebuild> keyspaces, SourceRule rule, double bytesPerSecond) {
         Map<String, Double> toSend = new HashMap<>();
-        KeyspaceCopy first = keyspaces.get(0);
-        double all = keyspaces.stream().mapToDouble(KeyspaceCopy::bytes).sum();
-        UsualReads usual = first.usual();
+        KeyspaceToRebuild first = keyspaces.get(0);
+        double all = keyspaces.stream().mapToDouble(KeyspaceToRebuild::bytesPerNode).sum();
+        DefaultSourceAssignment usual = first.defaultAssignment();
         for (int range = 0; range < usual.ranges().size(); range++) {
-            QuorumCover cover = usual.ring().cover(usual.ranges().get(range), usual.sides());
-            double bytes = first.bytes(range) * all / first.bytes();
+            QuorumCover cover = usual.ring().createQuorumCover(usual.ranges().get(range), usual.rebuildNodes());
+            double bytes = first.estimateRangeBytes(range) * all / first.bytesPerNode();
             rule.reads(cover, usual).stream()
                     .forEach(read -> toSend.merge(
                             cover.sources().get(read % cover.sources().size()), bytes, Double::sum));

@@ -17,26 +17,26 @@ public final class TestCopies {
 
     private TestCopies() {}
 
-    static Sides sides() {
+    static RebuildNodes sides() {
         Map<String, String> racks = new HashMap<>();
         SOURCES.forEach(node -> racks.put(node, node.replace('s', 'r')));
         TARGETS.forEach(node -> racks.put(node, node.replace('t', 'r')));
-        return new Sides(Set.copyOf(SOURCES), Set.copyOf(TARGETS), racks);
+        return new RebuildNodes(Set.copyOf(SOURCES), Set.copyOf(TARGETS), racks);
     }
 
     /** Returns a keyspace in which each range has 100 bytes and is replicated on every node. */
-    public static KeyspaceCopy copy(String keyspace, int ranges, int firstToken) {
+    public static KeyspaceToRebuild copy(String keyspace, int ranges, int firstToken) {
         List<OwnedRange> owned = IntStream.range(0, ranges)
                 .mapToObj(i -> new OwnedRange(
                         new TokenRange(String.valueOf(firstToken + i * 10), String.valueOf(firstToken + (i + 1) * 10)),
                         replicas(i)))
                 .toList();
-        return new KeyspaceCopy(keyspace, new UsualReads(new ReplicaRing(3, 3, owned), sides()), 100L * ranges);
+        return new KeyspaceToRebuild(keyspace, new DefaultSourceAssignment(new ReplicaRing(3, 3, owned), sides()), 100L * ranges);
     }
 
     /** Returns the fingerprint with which older Convoy versions identified the keyspace's ranges in step memory. */
-    public static String fingerprint(KeyspaceCopy copy) {
-        return copy.usual().ring().fingerprint();
+    public static String fingerprint(KeyspaceToRebuild copy) {
+        return copy.defaultAssignment().ring().fingerprint();
     }
 
     private static List<String> replicas(int first) {

@@ -19,16 +19,16 @@ class ClusterLookTest {
 
     @Test
     void aNodeThatComesBackWithAnotherAddressMakesOtherCommands() {
-        assertThat(ClusterLook.place(ring("10.0.0.1"), THREE))
-                .isEqualTo(ClusterLook.place(ring("10.0.0.1"), THREE))
-                .isNotEqualTo(ClusterLook.place(ring("10.0.0.9"), THREE));
+        assertThat(RepairClusterSnapshot.placementFingerprint(ring("10.0.0.1"), THREE))
+                .isEqualTo(RepairClusterSnapshot.placementFingerprint(ring("10.0.0.1"), THREE))
+                .isNotEqualTo(RepairClusterSnapshot.placementFingerprint(ring("10.0.0.9"), THREE));
     }
 
     @Test
     void aReplicaThatTheRingDoesNotListIsNotLeftOutSilently() {
         List<OwnedRange> ranges = List.of(new OwnedRange(new TokenRange("0", "9"), List.of("10.0.0.1", "10.0.0.2")));
 
-        assertThat(ClusterLook.strangers(ranges, List.of("10.0.0.2", "10.0.0.9")))
+        assertThat(RepairClusterSnapshot.findUnknownReplicas(ranges, List.of("10.0.0.2", "10.0.0.9")))
                 .containsExactly("10.0.0.1");
     }
 
@@ -36,9 +36,9 @@ class ClusterLookTest {
     void onlyWhereNodesAgreeIsATableThatOneDoesNotKnowGone() {
         Ring apart = ring(node("10.0.0.1", "v1"), node("10.0.0.2", "v2"));
 
-        assertThat(ClusterLook.isOneSchema(apart, Set.of("10.0.0.1", "10.0.0.2")))
+        assertThat(RepairClusterSnapshot.hasSingleSchemaVersion(apart, Set.of("10.0.0.1", "10.0.0.2")))
                 .isFalse();
-        assertThat(ClusterLook.isOneSchema(apart, Set.of("10.0.0.1"))).isTrue();
+        assertThat(RepairClusterSnapshot.hasSingleSchemaVersion(apart, Set.of("10.0.0.1"))).isTrue();
     }
 
     private static Ring ring(String address) {

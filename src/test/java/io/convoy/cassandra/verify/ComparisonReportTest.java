@@ -3,8 +3,8 @@ package io.convoy.cassandra.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.rows.Stretch;
-import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
+import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.cassandra.rows.TestProgress;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 class ComparisonReportTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
-    private static final TablePart PART = new TablePart("shop", "orders", new Stretch(-5, 17));
-    private static final KeyspaceRepair ALL =
-            new KeyspaceRepair("ring", new RepairSize(1, 1), 3, "0 3", Map.of(), Map.of());
+    private static final TablePart PART = new TablePart("shop", "orders", new TokenSubrange(-5, 17));
+    private static final KeyspaceRepairProgress ALL =
+            new KeyspaceRepairProgress("ring", new RepairSize(1, 1), 3, "0 3", Map.of(), Map.of());
 
     @Test
     void rowsThatDifferAreNamedWithTheRepairOfTheirPart() {
@@ -57,15 +57,15 @@ class ComparisonReportTest {
 
     @Test
     void whatCannotBeReadFailsOnlyWhileAllNodesAreUp() {
-        StretchProgress unreadable = StretchProgress.notBegun();
+        SubrangeProgress unreadable = SubrangeProgress.notStarted();
         while (!unreadable.isUnreadable()) {
-            unreadable = unreadable.failed("too few replicas");
+            unreadable = unreadable.withFailure("too few replicas");
         }
-        Map<TablePart, StretchProgress> open = Map.of(PART, unreadable);
+        Map<TablePart, SubrangeProgress> open = Map.of(PART, unreadable);
         ComparisonMemory down =
                 new ComparisonMemory(Map.of("shop", ALL), open, Map.of(), Map.of("10.0.0.1", NOON), NOON);
 
-        assertThat(report(down).outcome(true, false, Optional.empty(), "")).isInstanceOf(Outcome.Waiting.class);
+        assertThat(report(down).decideOutcome(true, false, Optional.empty(), "")).isInstanceOf(Outcome.Waiting.class);
         assertThat(outcome(unreadable, Optional.empty())).isInstanceOf(Outcome.Failed.class);
         assertThat(report(down).listUncomparableTables())
                 .extracting(StepObjection::name)
@@ -77,7 +77,7 @@ class ComparisonReportTest {
         ComparisonMemory memory = new ComparisonMemory(
                 Map.of("shop", ALL), Map.of(), Map.of("shop", new ComparedRows(2, 1_000)), Map.of(), NOON);
 
-        assertThat(report(memory).outcome(true, false, Optional.empty(), ""))
+        assertThat(report(memory).decideOutcome(true, false, Optional.empty(), ""))
                 .isEqualTo(Outcome.done("All replicas of shop have equal Merkle trees but in 2 ranges. There, 1000 rows"
                         + " of shop are equal as a quorum of each datacenter reads them, with write times and TTLs"
                         + " (writes were under way, single replicas differ, or they are counters)"));
@@ -87,14 +87,14 @@ class ComparisonReportTest {
     void aKeyspaceThatOneDatacenterHasNoReplicasOfIsNotCalledEqual() {
         Keyspace shop = new Keyspace("shop", Replication.perDatacenter(Map.of("old", 3)), List.of());
 
-        assertThat(DatacenterComparison.ofOneSide(shop, List.of("old", "new")))
+        assertThat(DatacenterComparison.findMissingReplicas(shop, List.of("old", "new")))
                 .containsExactly("shop: it has no replicas in new");
     }
 
-    private static Outcome outcome(StretchProgress progress, Optional<String> waived) {
+    private static Outcome outcome(SubrangeProgress progress, Optional<String> waived) {
         ComparisonMemory memory =
                 new ComparisonMemory(Map.of("shop", ALL), Map.of(PART, progress), Map.of(), Map.of(), NOON);
-        return report(memory).outcome(true, false, waived, "./convoy answer shop 220-verify");
+        return report(memory).decideOutcome(true, false, waived, "./convoy answer shop 220-verify");
     }
 
     private static ComparisonReport report(ComparisonMemory memory) {

@@ -15,7 +15,7 @@ class IndexRunsTest {
             BitSet set = new BitSet();
             random.ints(random.nextInt(40), 0, 90).forEach(set::set);
 
-            assertThat(IndexRuns.read(IndexRuns.write(set))).isEqualTo(set);
+            assertThat(RunLengthCodec.decode(RunLengthCodec.encode(set))).isEqualTo(set);
         }
     }
 
@@ -24,6 +24,6 @@ class IndexRunsTest {
         BitSet set = new BitSet();
         set.set(0, 80_000);
 
-        assertThat(IndexRuns.write(set)).hasSizeLessThan(10);
+        assertThat(RunLengthCodec.encode(set)).hasSizeLessThan(10);
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.cassandra.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.marks.Mark;
+import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
@@ -22,58 +22,58 @@ class PartChoiceTest {
 
     @Test
     void aSampleIsTheSameAtEachLookAndSaysWhatItProves() {
-        PartChoice choice = PartChoice.of(step(Map.of("shop", 10)), Optional.empty(), "shop");
+        PartSelection choice = PartSelection.of(step(Map.of("shop", 10)), Optional.empty(), "shop");
 
-        List<RepairCommand> sample = choice.of(PARTS, "place");
+        List<RepairCommand> sample = choice.selectCommands(PARTS, "place");
 
-        assertThat(sample).hasSize(100).isEqualTo(choice.of(PARTS, "place")).isNotEqualTo(choice.of(PARTS, "another"));
-        assertThat(choice.certainty(sample.size()))
+        assertThat(sample).hasSize(100).isEqualTo(choice.selectCommands(PARTS, "place")).isNotEqualTo(choice.selectCommands(PARTS, "another"));
+        assertThat(choice.describeCertainty(sample.size()))
                 .hasValue("Only 10 % of its parts, chosen at random, were compared (100): with a certainty of 95 %,"
                         + " fewer than 3.0 % of all parts differ");
-        assertThat(PartChoice.of(step(Map.of("shop", 10)), Optional.empty(), "other"))
-                .isEqualTo(PartChoice.ALL);
+        assertThat(PartSelection.of(step(Map.of("shop", 10)), Optional.empty(), "other"))
+                .isEqualTo(PartSelection.ALL);
     }
 
     @Test
     void ofAFewPartsOneIsComparedAtLeast() {
-        assertThat(new PartChoice(Optional.of(1), Optional.empty()).of(PARTS.subList(0, 3), "place"))
+        assertThat(new PartSelection(Optional.of(1), Optional.empty()).selectCommands(PARTS.subList(0, 3), "place"))
                 .hasSize(1);
     }
 
     @Test
     void whereNoNodeCanHaveMissedAWriteNothingIsComparedAgain() {
-        assertThat(again(new Mark(NOON.plusSeconds(60), STARTED, Map.of("n1", 5L), true)))
+        assertThat(again(new HintLossSnapshot(NOON.plusSeconds(60), STARTED, Map.of("n1", 5L), true)))
                 .isEmpty();
     }
 
     @Test
     void whatANodeMissedThatNobodyKeptForItIsComparedAgain() {
-        assertThat(again(new Mark(NOON.plusSeconds(60), STARTED, Map.of("n1", 6L), true)))
+        assertThat(again(new HintLossSnapshot(NOON.plusSeconds(60), STARTED, Map.of("n1", 6L), true)))
                 .hasSize(100)
                 .allMatch(part -> part.nodes().contains("n1"));
     }
 
     @Test
     void aNodeThatWasRestartedMayHaveForgottenWhatOthersMissed() {
-        assertThat(again(new Mark(NOON.plusSeconds(60), Map.of("a", 1L, "b", 3L), Map.of("n1", 5L), true)))
+        assertThat(again(new HintLossSnapshot(NOON.plusSeconds(60), Map.of("a", 1L, "b", 3L), Map.of("n1", 5L), true)))
                 .hasSize(1_000);
-        assertThat(again(new Mark(NOON.plusSeconds(60), STARTED, Map.of("n1", 5L), false)))
+        assertThat(again(new HintLossSnapshot(NOON.plusSeconds(60), STARTED, Map.of("n1", 5L), false)))
                 .hasSize(1_000);
     }
 
     @Test
     void keyspacesWithViewsAreAlwaysCompared() {
-        Mark before = new Mark(NOON, STARTED, Map.of(), true);
+        HintLossSnapshot before = new HintLossSnapshot(NOON, STARTED, Map.of(), true);
         ComparisonScope scope = ComparisonScope.of(before, Optional.of(before), Set.of("shop"));
 
-        assertThat(scope.nodes("shop")).isEmpty();
-        assertThat(scope.nodes("other")).hasValue(Set.of());
+        assertThat(scope.findNodesToCompare("shop")).isEmpty();
+        assertThat(scope.findNodesToCompare("other")).hasValue(Set.of());
     }
 
-    private static List<RepairCommand> again(Mark now) {
-        Mark before = new Mark(NOON, STARTED, Map.of("n1", 5L), true);
+    private static List<RepairCommand> again(HintLossSnapshot now) {
+        HintLossSnapshot before = new HintLossSnapshot(NOON, STARTED, Map.of("n1", 5L), true);
         ComparisonScope scope = ComparisonScope.of(now, Optional.of(before), Set.of());
-        return PartChoice.of(step(Map.of()), Optional.of(scope), "shop").of(PARTS, "place");
+        return PartSelection.of(step(Map.of()), Optional.of(scope), "shop").selectCommands(PARTS, "place");
     }
 
     private static VerifyDatacenter step(Map<String, Integer> percent) {

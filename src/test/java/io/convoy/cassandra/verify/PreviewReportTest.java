@@ -11,7 +11,7 @@ class PreviewReportTest {
 
     @Test
     void tablesThatDifferAreToldWithTheRangesWhereTheyDo() {
-        PreviewReport report = PreviewReport.of("""
+        PreviewReport report = PreviewReport.parse("""
                 Repair preview #3 completed successfully
                 Preview complete
                 Total estimated streaming: 2 ranges, 4 sstables, 1.234KiB bytes
@@ -23,7 +23,7 @@ class PreviewReportTest {
                 """);
 
         assertThat(report.inSync()).isFalse();
-        assertThat(report.different())
+        assertThat(report.differingRangesByTable())
                 .isEqualTo(Map.of(
                         "orders",
                         List.of(new TokenRange("-5", "17"), new TokenRange("90", "-42")),
@@ -33,8 +33,8 @@ class PreviewReportTest {
 
     @Test
     void equalTreesAreToldInOneSentence() {
-        assertThat(PreviewReport.of("Previewed data was in sync").inSync()).isTrue();
-        assertThat(PreviewReport.of(PreviewReport.TABLES_CHANGED).inSync()).isFalse();
+        assertThat(PreviewReport.parse("Previewed data was in sync").inSync()).isTrue();
+        assertThat(PreviewReport.parse(PreviewReport.TABLES_CHANGED).inSync()).isFalse();
     }
 
     @Test
@@ -42,12 +42,12 @@ class PreviewReportTest {
         List<String> tables = List.of("orders", "clicks");
         List<String> counters = List.of("clicks");
 
-        assertThat(PreviewReport.of("Previewed data was in sync").toRead(tables, counters))
+        assertThat(PreviewReport.parse("Previewed data was in sync").selectRangesToRead(tables, counters))
                 .containsOnlyKeys("clicks");
-        assertThat(PreviewReport.of(PreviewReport.TABLES_CHANGED).toRead(tables, counters))
+        assertThat(PreviewReport.parse(PreviewReport.TABLES_CHANGED).selectRangesToRead(tables, counters))
                 .containsOnlyKeys("orders", "clicks");
-        assertThat(PreviewReport.of("shop.orders - 1 ranges, 1 sstables, 1KiB bytes")
-                        .toRead(tables, counters))
+        assertThat(PreviewReport.parse("shop.orders - 1 ranges, 1 sstables, 1KiB bytes")
+                        .selectRangesToRead(tables, counters))
                 .containsOnlyKeys("orders", "clicks");
     }
 }

@@ -18,7 +18,7 @@ class RepairCoverTest {
 
     @Test
     void inASmallClusterOneCommandDoesEverything() {
-        List<RepairCommand> commands = RepairCover.of("orders", ring(12, 3), nodes(3), new RepairSize(GIBIBYTE, 5));
+        List<RepairCommand> commands = RepairCommandPlanner.planCommands("orders", ring(12, 3), nodes(3), new RepairSize(GIBIBYTE, 5));
 
         assertThat(commands).singleElement().satisfies(command -> {
             assertThat(command.ranges()).hasSize(12);
@@ -30,14 +30,14 @@ class RepairCoverTest {
     void inALargeOneEveryRangeIsCoveredOnceByOneOfItsReplicasAndNoCommandIsLarge() {
         List<OwnedRange> ring = ring(600, 100);
 
-        List<RepairCommand> commands = RepairCover.of("orders", ring, nodes(100), new RepairSize(1_000 * GIBIBYTE, 20));
+        List<RepairCommand> commands = RepairCommandPlanner.planCommands("orders", ring, nodes(100), new RepairSize(1_000 * GIBIBYTE, 20));
 
         assertThat(commands.stream().flatMap(command -> command.ranges().stream()))
                 .containsExactlyInAnyOrderElementsOf(
                         ring.stream().map(OwnedRange::range).toList());
         assertThat(commands)
-                .allMatch(command -> command.trees() <= RepairSize.MOST_TREES)
-                .allMatch(command -> command.bytes() <= RepairSize.MOST_BYTES);
+                .allMatch(command -> command.treeCount() <= RepairSize.MAX_TREES_PER_COMMAND)
+                .allMatch(command -> command.bytesPerNode() <= RepairSize.MAX_BYTES_PER_COMMAND);
         commands.forEach(command -> assertThat(
                         ring.stream().filter(owned -> command.ranges().contains(owned.range())))
                 .allMatch(owned -> owned.replicas().contains(command.coordinator())));
@@ -49,7 +49,7 @@ class RepairCoverTest {
                 new OwnedRange(new TokenRange("9000000000000000000", "-9000000000000000000"), List.of("n0", "n1")));
         RepairSize size = new RepairSize(4_000 * GIBIBYTE, 1);
 
-        List<TokenRange> pieces = RepairCover.of("orders", wrapping, nodes(2), size).stream()
+        List<TokenRange> pieces = RepairCommandPlanner.planCommands("orders", wrapping, nodes(2), size).stream()
                 .flatMap(command -> command.ranges().stream())
                 .toList();
 
@@ -58,17 +58,17 @@ class RepairCoverTest {
         assertThat(pieces.get(pieces.size() - 1).right()).isEqualTo("-9000000000000000000");
         IntStream.range(1, pieces.size()).forEach(i -> assertThat(pieces.get(i).left())
                 .isEqualTo(pieces.get(i - 1).right()));
-        assertThat(pieces).allMatch(piece -> size.bytes(piece) <= RepairSize.MOST_BYTES);
+        assertThat(pieces).allMatch(piece -> size.estimateBytesIn(piece) <= RepairSize.MAX_BYTES_PER_COMMAND);
     }
 
     @Test
     void largeCommandsHaveTheirNodesForThemselvesAndSmallOnesShareThem() {
-        NodeLoads loads = new NodeLoads();
+        RepairLoadTracker loads = new RepairLoadTracker();
         loads.add(command(3 * GIBIBYTE, "a", "b", "c"));
 
-        assertThat(loads.admit(command(2 * GIBIBYTE, "c", "d", "e"))).isFalse();
-        assertThat(loads.admit(command(GIBIBYTE / 2, "c", "d", "e"))).isTrue();
-        assertThat(loads.admit(command(100 * GIBIBYTE, "d", "e", "f"))).isTrue();
+        assertThat(loads.canAdmit(command(2 * GIBIBYTE, "c", "d", "e"))).isFalse();
+        assertThat(loads.canAdmit(command(GIBIBYTE / 2, "c", "d", "e"))).isTrue();
+        assertThat(loads.canAdmit(command(100 * GIBIBYTE, "d", "e", "f"))).isTrue();
     }
 
     private static RepairCommand command(long bytes, String... nodes) {

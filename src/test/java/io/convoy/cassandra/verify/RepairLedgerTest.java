@@ -20,7 +20,7 @@ class RepairLedgerTest {
     private static final int NODES = 100;
     private static final Set<String> LIVE = nodes(NODES);
     private static final RepairSize TERABYTES = new RepairSize(300L << 40, 20);
-    private static final List<RepairCommand> COMMANDS = RepairCover.of("orders", ring(), LIVE, TERABYTES);
+    private static final List<RepairCommand> COMMANDS = RepairCommandPlanner.planCommands("orders", ring(), LIVE, TERABYTES);
 
     @Test
     void theProgressOfEightyThousandCommandsIsAFewThousandCharacters() {
@@ -30,46 +30,46 @@ class RepairLedgerTest {
         // Disjoint nodes work at the same time, so commands do not end quite in their order.
         IntStream.range(0, 40_000)
                 .filter(i -> i < 39_000 || random.nextInt(3) == 0)
-                .forEach(ledger::end);
+                .forEach(ledger::markCompleted);
 
-        KeyspaceRepair memory = ledger.memory();
+        KeyspaceRepairProgress memory = ledger.toMemory();
 
-        assertThat(memory.ended()).hasSizeLessThan(4_000);
-        assertThat(memory.share()).isBetween(0.4, 0.6);
-        assertThat(ledger("ring", Optional.of(Remembered.again(memory, KeyspaceRepair.class)))
-                        .memory())
+        assertThat(memory.completed()).hasSizeLessThan(4_000);
+        assertThat(memory.fractionDone()).isBetween(0.4, 0.6);
+        assertThat(ledger("ring", Optional.of(Remembered.again(memory, KeyspaceRepairProgress.class)))
+                        .toMemory())
                 .isEqualTo(memory);
     }
 
     @Test
     void onAnotherRingAllBeginsAnewAndAfterALongAbsenceWhatTheNodeTookPartIn() {
         RepairLedger ledger = ledger("ring", Optional.empty());
-        IntStream.range(0, 1_000).forEach(ledger::end);
-        KeyspaceRepair memory = ledger.memory();
+        IntStream.range(0, 1_000).forEach(ledger::markCompleted);
+        KeyspaceRepairProgress memory = ledger.toMemory();
 
         RepairLedger again = ledger("ring", Optional.of(memory));
-        again.reopen("n07");
+        again.reopenCommandsOf("n07");
 
-        assertThat(ledger("other ring", Optional.of(memory)).memory().count()).isZero();
+        assertThat(ledger("other ring", Optional.of(memory)).toMemory().countCompleted()).isZero();
         long withNode = IntStream.range(0, 1_000)
-                .filter(i -> ledger.command(i).nodes().contains("n07"))
+                .filter(i -> ledger.commandAt(i).nodes().contains("n07"))
                 .count();
-        assertThat(again.memory().count()).isEqualTo((int) (1_000 - withNode));
+        assertThat(again.toMemory().countCompleted()).isEqualTo((int) (1_000 - withNode));
     }
 
     @Test
     void aCommandThatKeepsFailingHoldsUpNoOtherAndIsToldWhenNothingElseIsLeft() {
         RepairLedger ledger = ledger("ring", Optional.empty());
         for (int i = 0; i < 6; i++) {
-            ledger.tried(5, ledger.tries(5).failed("disk is full"));
+            ledger.setAttempts(5, ledger.attemptsOf(5).withFailure("disk is full"));
         }
 
-        assertThat(ledger.open(LIVE)).doesNotContain(5).contains(4, 6);
-        assertThat(ledger.failure()).isEmpty();
-        IntStream.range(0, ledger.commands().size()).filter(i -> i != 5).forEach(ledger::end);
-        assertThat(ledger.failure()).hasValue("disk is full");
-        ledger.forgive();
-        assertThat(ledger.open(LIVE)).containsExactly(5);
+        assertThat(ledger.listStartableCommands(LIVE)).doesNotContain(5).contains(4, 6);
+        assertThat(ledger.findFinalFailure()).isEmpty();
+        IntStream.range(0, ledger.commands().size()).filter(i -> i != 5).forEach(ledger::markCompleted);
+        assertThat(ledger.findFinalFailure()).hasValue("disk is full");
+        ledger.resetExhaustedAttempts();
+        assertThat(ledger.listStartableCommands(LIVE)).containsExactly(5);
     }
 
     @Test
@@ -78,13 +78,13 @@ class RepairLedgerTest {
         Set<String> up = new TreeSet<>(LIVE);
         up.remove("n07");
 
-        assertThat(ledger.open(up))
+        assertThat(ledger.listStartableCommands(up))
                 .isNotEmpty()
-                .noneMatch(i -> ledger.command(i).nodes().contains("n07"));
-        assertThat(ledger.missing(up)).containsExactly("n07");
+                .noneMatch(i -> ledger.commandAt(i).nodes().contains("n07"));
+        assertThat(ledger.findRequiredDownNodes(up)).containsExactly("n07");
     }
 
-    private static RepairLedger ledger(String ring, Optional<KeyspaceRepair> before) {
+    private static RepairLedger ledger(String ring, Optional<KeyspaceRepairProgress> before) {
         return new RepairLedger(ring, TERABYTES, COMMANDS, before);
     }
 

@@ -8,21 +8,21 @@ class RepairTriesTest {
 
     @Test
     void aFailureCountsAsOneOfTheTablesWhenOtherTablesWereSeenMeanwhile() {
-        assertThat(RepairTries.NONE.saw("a").saw("a").failed("broken").tablesChanged())
+        assertThat(RepairAttempts.NONE.withTablesFingerprint("a").withTablesFingerprint("a").withFailure("broken").haveTablesChanged())
                 .isFalse();
-        assertThat(RepairTries.NONE.saw("a").saw("b").failed("broken").saw("a").tablesChanged())
+        assertThat(RepairAttempts.NONE.withTablesFingerprint("a").withTablesFingerprint("b").withFailure("broken").withTablesFingerprint("a").haveTablesChanged())
                 .isTrue();
     }
 
     @Test
     void aCommandIsTriedSixTimes() {
-        RepairTries made = RepairTries.NONE;
+        RepairAttempts made = RepairAttempts.NONE;
         for (int i = 0; i < 6; i++) {
-            assertThat(made.exhausted()).isFalse();
-            made = made.failed("try " + i);
+            assertThat(made.hasReachedLimit()).isFalse();
+            made = made.withFailure("try " + i);
         }
 
-        assertThat(made.exhausted()).isTrue();
-        assertThat(made.why()).isEqualTo("try 5");
+        assertThat(made.hasReachedLimit()).isTrue();
+        assertThat(made.lastFailure()).isEqualTo("try 5");
     }
 }

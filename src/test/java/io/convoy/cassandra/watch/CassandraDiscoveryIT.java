@@ -48,7 +48,7 @@ class CassandraDiscoveryIT {
     @Test
     void aRunningClusterReadsBackAsAnInventoryFile() {
         Cluster found = new CassandraDiscovery(rig.links())
-                .discover(way(door(ContactPoints.NATIVE_PORT), Optional.of(new SecretReference("env:OPERATOR"))));
+                .discoverCluster(way(door(ContactPoints.NATIVE_PORT), Optional.of(new SecretReference("env:OPERATOR"))));
 
         assertThat(found.profile().version()).isEqualTo("5.0.9");
         assertThat(found.profile().dataSize()).isPresent();
@@ -67,7 +67,7 @@ class CassandraDiscoveryIT {
     void anAddressWhereNobodyAnswersIsRefusedWithItsName() {
         Endpoint nobody = door(ContactPoints.NATIVE_PORT + 1);
 
-        assertThatThrownBy(() -> new CassandraDiscovery(rig.links()).discover(way(nobody, Optional.empty())))
+        assertThatThrownBy(() -> new CassandraDiscovery(rig.links()).discoverCluster(way(nobody, Optional.empty())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(nobody.toString());
     }
@@ -75,16 +75,16 @@ class CassandraDiscoveryIT {
     @Test
     void theNodesTellHowLongTheirClientsWait() {
         CassandraLatencyProbe probe = new CassandraLatencyProbe(rig.links());
-        ClusterConnections link = rig.links().to(rig.cluster());
+        ClusterConnections link = rig.links().forCluster(rig.cluster());
 
         // A node reckons its rates every five seconds.
         ClientLatency felt = await().atMost(Duration.ofMinutes(2))
                 .until(
                         () -> {
                             for (int read = 0; read < 20; read++) {
-                                link.anyCql().rows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
+                                link.connectToAnyNode().queryRows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
                             }
-                            return probe.latency(rig.cluster());
+                            return probe.readLatency(rig.cluster());
                         },
                         Optional::isPresent)
                 .orElseThrow();

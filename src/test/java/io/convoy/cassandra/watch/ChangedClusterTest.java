@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.ModelCluster;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.planning.AddDatacenterPlan;
+import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.cassandra.planning.AddDatacenterPlanTest;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Topology;
@@ -252,12 +252,12 @@ class ChangedClusterTest {
 
     private static List<Difference> seen(ModelCluster cluster, Position at) {
         return Stream.concat(
-                        new ExpectedRing(at).differences(cluster.peers()).stream(),
-                        new ExpectedKeyspaces(at).differences(cluster.keyspaces).stream())
+                        new ExpectedRing(at).findDifferences(cluster.peers()).stream(),
+                        new ExpectedKeyspaces(at).findDifferences(cluster.keyspaces).stream())
                 .toList();
     }
 
     private static ChangePlan plan(Topology ring) {
-        return new AddDatacenterPlan(TestClusters.POLICY).of("fleet", TestClusters.orders(), Optional.of(ring));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("fleet", TestClusters.orders(), Optional.of(ring));
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.base.Refusal;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.CassandraConnections;
-import io.convoy.cassandra.link.Credentials;
-import io.convoy.cassandra.link.Logins;
-import io.convoy.cassandra.model.Patience;
+import io.convoy.cassandra.link.CredentialResolver;
+import io.convoy.cassandra.link.CassandraLogins;
+import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Endpoint;
 import java.time.Duration;
@@ -24,8 +24,8 @@ class DiscoveryLoginTest {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("CONVOY_CASSANDRA_PASSWORD", "own:word", "BAD_CQL", "hunter2");
 
-    private final Logins logins =
-            new Logins(new Credentials(ENVIRONMENT::get, Set.of(OWN)), new Logins.OwnRole("convoy_admin", OWN));
+    private final CassandraLogins logins =
+            new CassandraLogins(new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN));
 
     @Test
     void whoTriesNamesLearnsNothing() {
@@ -36,10 +36,10 @@ class DiscoveryLoginTest {
     }
 
     private String complaint(String reference) {
-        Patience patience = new Patience(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1));
+        Timeouts patience = new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1));
         try (CassandraConnections links = new CassandraConnections(logins, patience)) {
             new CassandraDiscovery(links)
-                    .discover(new Access(
+                    .discoverCluster(new Access(
                             List.of(STRANGER), Optional.of(new SecretReference(reference)), Optional.empty()));
             return "discovered";
         } catch (Refusal refusal) {

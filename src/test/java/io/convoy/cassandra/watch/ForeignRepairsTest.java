@@ -11,16 +11,16 @@ class ForeignRepairsTest {
 
     @Test
     void repairsOfOthersAreNamedAndAcceptedOnce() {
-        Difference first = ForeignRepairs.among(Map.of("10.0.0.1", List.of("orders"), "10.0.0.2", List.of()))
+        Difference first = ExternalRepairs.toDifferences(Map.of("10.0.0.1", List.of("orders"), "10.0.0.2", List.of()))
                 .get(0);
         Difference later =
-                ForeignRepairs.among(Map.of("10.0.0.2", List.of("payments"))).get(0);
+                ExternalRepairs.toDifferences(Map.of("10.0.0.2", List.of("payments"))).get(0);
 
         assertThat(Difference.describeDrift(List.of(first)))
                 .contains("a repair that Convoy did not start is running, expected none during the rebuild")
                 .contains("orders by 10.0.0.1")
                 .doesNotContain("10.0.0.2");
         assertThat(later.isAmong(List.of(first))).isTrue();
-        assertThat(ForeignRepairs.among(Map.of("10.0.0.1", List.of()))).isEmpty();
+        assertThat(ExternalRepairs.toDifferences(Map.of("10.0.0.1", List.of()))).isEmpty();
     }
 }

@@ -49,7 +49,7 @@ public record Foreseen(MoveRig rig, ChangePlan plan) {
     /** Returns the drift that would be reported once all steps of the plan are done. */
     public List<Difference> changes() {
         Position end = new Position(plan, plan.steps().size() - 1, Direction.FORWARD);
-        return new CassandraChangeProbe(rig.links()).differences(rig.cluster(), end);
+        return new CassandraChangeProbe(rig.links()).findDrift(rig.cluster(), end);
     }
 
     private static Fact fact(String name, String value) {

@@ -3,7 +3,7 @@ package io.convoy.cassandra.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.link.StreamPlan;
-import io.convoy.cassandra.ring.NodePulse;
+import io.convoy.cassandra.ring.NodeStatusSample;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.nodestatus.NodeLifecycle;
@@ -60,9 +60,9 @@ class NodeDiagnosisTest {
 
     @Test
     void aFrozenNodeIsUnreachableAndADeadOneStopped() {
-        assertThat(observe(NodePulse.silent("no answer within PT5S"), true).lifecycle())
+        assertThat(observe(NodeStatusSample.unreachable("no answer within PT5S"), true).lifecycle())
                 .isEqualTo(NodeLifecycle.UNREACHABLE);
-        assertThat(observe(NodePulse.silent("Connection refused"), false).lifecycle())
+        assertThat(observe(NodeStatusSample.unreachable("Connection refused"), false).lifecycle())
                 .isEqualTo(NodeLifecycle.STOPPED);
     }
 
@@ -76,7 +76,7 @@ class NodeDiagnosisTest {
     @Test
     void aNodeWhoseStreamsCannotBeReadIsNotAvailable() {
         ObservedNode node = observe(
-                new NodePulse("NORMAL", "v1", List.of(), Optional.of("CQL gave no answer"), Set.of(), ""), true);
+                new NodeStatusSample("NORMAL", "v1", List.of(), Optional.of("CQL gave no answer"), Set.of(), ""), true);
 
         assertThat(node.fullyAvailable()).isFalse();
         assertThat(node.reason()).contains("streams cannot be read", "CQL gave no answer");
@@ -85,17 +85,17 @@ class NodeDiagnosisTest {
     @Test
     void aNodeThatItsPeersSeeMovingIsNotAvailable() {
         ObservedNode node =
-                new NodeDiagnosis(PEER, "orders-1", true, true).observe(pulse("MOVING", "v1", List.of()), "v1");
+                new NodeDiagnosis(PEER, "orders-1", true, true).diagnose(pulse("MOVING", "v1", List.of()), "v1");
 
         assertThat(node.fullyAvailable()).isFalse();
     }
 
-    private static ObservedNode observe(NodePulse pulse, boolean live) {
-        return new NodeDiagnosis(PEER, "orders-1", live, false).observe(pulse, "v1");
+    private static ObservedNode observe(NodeStatusSample pulse, boolean live) {
+        return new NodeDiagnosis(PEER, "orders-1", live, false).diagnose(pulse, "v1");
     }
 
-    private static NodePulse pulse(String mode, String schemaVersion, List<StreamPlan> streams) {
-        return new NodePulse(mode, schemaVersion, streams, Optional.empty(), Set.of(), "");
+    private static NodeStatusSample pulse(String mode, String schemaVersion, List<StreamPlan> streams) {
+        return new NodeStatusSample(mode, schemaVersion, streams, Optional.empty(), Set.of(), "");
     }
 
     private static StreamPlan stream(boolean follower, long received, long toReceive) {
@@ -106,7 +106,7 @@ class NodeDiagnosisTest {
                 List.of("10.0.0.9"),
                 StreamPlan.Status.START,
                 Instant.EPOCH,
-                new StreamPlan.Bytes(received, toReceive, 0, 0),
+                new StreamPlan.ByteCounts(received, toReceive, 0, 0),
                 Optional.empty());
     }
 }

@@ -82,9 +82,9 @@ class OperatedClusterTest {
                 "fleet", plan.cluster(), plan.strategy(), "", List.of(), List.of(), StepDraft.assignIds(steps));
         ExpectedKeyspaces expected = new ExpectedKeyspaces(new Position(two, 0, Direction.FORWARD));
 
-        assertThat(expected.differences(Map.of("system_auth", whole.withoutDatacenter("b"))))
+        assertThat(expected.findDifferences(Map.of("system_auth", whole.withoutDatacenter("b"))))
                 .isEmpty();
-        assertThat(expected.differences(Map.of("system_auth", whole.withoutDatacenter("dc_old"))))
+        assertThat(expected.findDifferences(Map.of("system_auth", whole.withoutDatacenter("dc_old"))))
                 .hasSize(1);
     }
 
@@ -106,8 +106,8 @@ class OperatedClusterTest {
 
     private List<Difference> seen(Position at) {
         return Stream.concat(
-                        new ExpectedRing(at).differences(cluster.peers()).stream(),
-                        new ExpectedKeyspaces(at).differences(cluster.keyspaces).stream())
+                        new ExpectedRing(at).findDifferences(cluster.peers()).stream(),
+                        new ExpectedKeyspaces(at).findDifferences(cluster.keyspaces).stream())
                 .toList();
     }
 }

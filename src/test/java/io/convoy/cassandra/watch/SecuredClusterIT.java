@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.access.JumpCommand;
-import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.RequestCountScenario;
 import io.convoy.cassandra.model.KnownTools;
-import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.nodes.SuperuserAndClients;
-import io.convoy.cassandra.planning.AddDatacenterPlan;
+import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.ring.Topology;
@@ -154,8 +154,8 @@ class SecuredClusterIT {
         Cluster moving = moving(found);
         try (MoveRig rig = new MoveRig(moving, SECRETS, Map.of())) {
             Topology topology = new TopologyObserver(rig.links()).observe(moving);
-            assertThat(topology.members()).extracting(Member::mode).containsOnly("NORMAL");
-            ChangePlan plan = new AddDatacenterPlan(TestClusters.POLICY).of("lab", moving, Optional.of(topology));
+            assertThat(topology.members()).extracting(RingMember::mode).containsOnly("NORMAL");
+            ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", moving, Optional.of(topology));
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
 
             assertThat(plan.steps())
@@ -176,7 +176,7 @@ class SecuredClusterIT {
             assertThat(SuperuserAndClients.proveNoClients(
                             rig, "dc_old", new KnownTools(List.of("cassandra"), List.of())))
                     .anyMatch(line -> line.contains("counted no request"));
-            assertThat(new NodeViews(rig.link().cql(door.host())).repairing()).isEmpty();
+            assertThat(new NodeLocalTables(rig.link().cqlNode(door.host())).listRepairingKeyspaces()).isEmpty();
             new RequestCountScenario(rig, door.host()).run(topology.members().size());
         }
     }
@@ -206,17 +206,17 @@ class SecuredClusterIT {
                     try (MoveRig rig = new MoveRig(moving, SECRETS, Map.of())) {
                         Topology topology = new TopologyObserver(rig.links()).observe(moving);
 
-                        assertThat(new PreflightChecks(TestClusters.POLICY).judge(topology, moving))
+                        assertThat(new PreflightChecks(TestClusters.POLICY).collectFindings(topology, moving))
                                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
                                 .hasSize(2)
                                 .allSatisfy(finding -> assertThat(finding.message() + finding.remedy())
                                         .contains("It is up", layer)
                                         .doesNotContain("removenode"));
-                        assertThat(new CassandraDiscovery(rig.links()).warnings(moving))
+                        assertThat(new CassandraDiscovery(rig.links()).findWarnings(moving))
                                 .singleElement()
                                 .asString()
                                 .contains(layer);
-                        assertThat(new CassandraStatusProbe(rig.links()).probe(moving))
+                        assertThat(new CassandraStatusProbe(rig.links()).observeNodes(moving))
                                 .filteredOn(node -> node.datacenter().equals("dc_old"))
                                 .hasSize(2)
                                 .allSatisfy(node -> assertThat(node.toString())
@@ -231,7 +231,7 @@ class SecuredClusterIT {
         Cluster found = discover(DOOR, with("jmx.command", "relay"));
 
         try (MoveRig rig = new MoveRig(found, SECRETS, Map.of("relay", RELAY))) {
-            assertThat(rig.link().jmx("127.13.1.2").operationMode()).isEqualTo("NORMAL");
+            assertThat(rig.link().storageService("127.13.1.2").operationMode()).isEqualTo("NORMAL");
         }
         assertThat(jmxComplaint(DOOR, with("jmx.command", "nobody")))
                 .contains("not set in the server's configuration: convoy.cassandra.nodes.jmx-commands.nobody");
@@ -239,8 +239,8 @@ class SecuredClusterIT {
 
     private static Cluster discover(Endpoint door, Map<String, String> keys) {
         Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
-        try (MoveRig rig = new MoveRig(DiscoveredCluster.unknown(way), SECRETS, Map.of("relay", RELAY))) {
-            return new CassandraDiscovery(rig.links()).discover(way);
+        try (MoveRig rig = new MoveRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of("relay", RELAY))) {
+            return new CassandraDiscovery(rig.links()).discoverCluster(way);
         }
     }
 
@@ -250,9 +250,9 @@ class SecuredClusterIT {
 
     private static String jmxComplaint(Endpoint door, Map<String, String> keys) {
         Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
-        try (MoveRig rig = new MoveRig(DiscoveredCluster.unknown(way), SECRETS, Map.of())) {
+        try (MoveRig rig = new MoveRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of())) {
             return String.valueOf(
-                    catchThrowable(() -> rig.link().jmx(door.host()).operationMode())
+                    catchThrowable(() -> rig.link().storageService(door.host()).operationMode())
                             .getMessage());
         }
     }

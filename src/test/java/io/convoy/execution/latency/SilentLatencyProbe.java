@@ -13,12 +13,12 @@ import java.util.Optional;
 class SilentLatencyProbe implements LatencyProbe {
 
     @Override
-    public boolean probes(Cluster cluster) {
+    public boolean supportsCluster(Cluster cluster) {
         return true;
     }
 
     @Override
-    public Optional<ClientLatency> latency(Cluster cluster) {
+    public Optional<ClientLatency> readLatency(Cluster cluster) {
         return Optional.empty();
     }
 }

@@ -324,12 +324,12 @@ class ForeignChangeTest {
         private int looks;
 
         @Override
-        public boolean watches(ChangePlan plan) {
+        public boolean supportsPlan(ChangePlan plan) {
             return knowsSuchPlans;
         }
 
         @Override
-        public List<Difference> differences(Cluster cluster, Position at) {
+        public List<Difference> findDrift(Cluster cluster, Position at) {
             looks++;
             meanwhile.run();
             return found;

@@ -50,25 +50,25 @@ public class FakeGuard implements SchemaGuard {
     }
 
     @Override
-    public boolean guards(Cluster cluster) {
+    public boolean supportsCluster(Cluster cluster) {
         return cluster.name().value().startsWith("fake");
     }
 
     @Override
     public List<NodeGuardrails> enforce(Cluster cluster) {
         nodes(cluster.name()).replaceAll((node, value) -> down.contains(node) ? value : "false");
-        return look(cluster);
+        return readGuardrails(cluster);
     }
 
     @Override
     public List<NodeGuardrails> restore(Cluster cluster, List<GuardrailSetting> originals) {
         originals.stream().filter(setting -> !down.contains(setting.node())).forEach(setting -> nodes(cluster.name())
                 .replace(setting.node(), setting.value()));
-        return look(cluster);
+        return readGuardrails(cluster);
     }
 
     @Override
-    public List<NodeGuardrails> look(Cluster cluster) {
+    public List<NodeGuardrails> readGuardrails(Cluster cluster) {
         List<NodeGuardrails> seen = new ArrayList<>();
         new TreeMap<>(nodes(cluster.name())).forEach((node, value) -> seen.add(look(node, value)));
         return seen;

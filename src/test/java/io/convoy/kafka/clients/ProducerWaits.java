@@ -12,6 +12,6 @@ public final class ProducerWaits {
 
     public static Optional<ClientLatency> of(Cluster cluster, KafkaConnections links, BrokerBeans beans) {
         KafkaLatencyProbe probe = new KafkaLatencyProbe(links, beans);
-        return probe.probes(cluster) ? probe.latency(cluster) : Optional.empty();
+        return probe.supportsCluster(cluster) ? probe.readLatency(cluster) : Optional.empty();
     }
 }

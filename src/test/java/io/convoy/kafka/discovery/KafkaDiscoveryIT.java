@@ -49,7 +49,7 @@ class KafkaDiscoveryIT {
                 List.of(Endpoint.parse(TestPair.SOURCE.bootstrapServers())), Optional.empty(), Optional.empty());
 
         for (Access way : List.of(open, TestPair.LISTENERS.scram(SecuredListeners.LOGIN))) {
-            Cluster found = new KafkaDiscovery(rig.links()).discover(way);
+            Cluster found = new KafkaDiscovery(rig.links()).discoverCluster(way);
 
             assertThat(found.version()).matches("\\d\\.\\d+");
             assertThat(found.labels()).containsEntry("topics", "1").containsKeys("groups", "partitions", "controllers");
@@ -67,7 +67,7 @@ class KafkaDiscoveryIT {
         Endpoint nobody = new Endpoint("127.22.1.1", 1);
 
         assertThatThrownBy(() -> new KafkaDiscovery(rig.links())
-                        .discover(new Access(List.of(nobody), Optional.empty(), Optional.empty())))
+                        .discoverCluster(new Access(List.of(nobody), Optional.empty(), Optional.empty())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(nobody.toString());
     }

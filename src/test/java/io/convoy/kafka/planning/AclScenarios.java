@@ -130,7 +130,7 @@ final class AclScenarios implements AutoCloseable {
     }
 
     private List<String> listBlockers(SnapshotPlanner planner) {
-        return planner.plan("lab", rig.cluster()).findings().stream()
+        return planner.createPlan("lab", rig.cluster()).findings().stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .map(Finding::message)
                 .toList();

@@ -248,7 +248,7 @@ class KafkaAccessIT {
                 .reachedBy(access, Optional.empty())
                 .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
         return TwoClusterPlanner.mirrorMaker(KafkaSurvey.ofTwoClusters(rig.links()))
-                .plan("lab", rig.cluster());
+                .createPlan("lab", rig.cluster());
     }
 
     private void assertBlocked(Access access, String because) {

@@ -282,7 +282,7 @@ class SharedClusterMoveIT {
         List<String> ids =
                 steps.plan().steps().stream().map(step -> step.id().word()).toList();
         Position at = new Position(steps.plan(), ids.indexOf(word), Direction.FORWARD);
-        return new KafkaChangeProbe(rig.links()).differences(rig.cluster(), at);
+        return new KafkaChangeProbe(rig.links()).findDrift(rig.cluster(), at);
     }
 
     private static MovePartitionsHandler mover() {

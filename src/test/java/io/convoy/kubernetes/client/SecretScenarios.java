@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.SecretReference;
-import io.convoy.cassandra.link.Credentials;
+import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.model.Login;
 import io.convoy.lab.kubernetes.KubernetesApi;
 import io.convoy.lab.kubernetes.KubernetesLab;
@@ -60,7 +60,7 @@ public final class SecretScenarios implements AutoCloseable {
     public void assertAllowedSecretsAreRead() {
         assertThat(read("orders/app-login")).isEqualTo("ann:first-password");
         assertThat(read("orders/app-login/password")).isEqualTo("first-password");
-        assertThat(new Credentials(name -> "").login(new SecretReference("kubernetes:orders/app-login")))
+        assertThat(new CredentialResolver(name -> "").resolveLogin(new SecretReference("kubernetes:orders/app-login")))
                 .isEqualTo(new Login("ann", "first-password"));
     }
 
@@ -79,8 +79,8 @@ public final class SecretScenarios implements AutoCloseable {
                         "orders/app-token", "token of a service account",
                         "orders/app-login/passwd", "[password, username]")
                 .forEach((place, remedy) -> assertThatThrownBy(
-                                () -> new Credentials(name -> "").login(new SecretReference("kubernetes:" + place)))
-                        .isInstanceOf(Credentials.UnreadableSecret.class)
+                                () -> new CredentialResolver(name -> "").resolveLogin(new SecretReference("kubernetes:" + place)))
+                        .isInstanceOf(CredentialResolver.UnreadableSecretException.class)
                         .hasMessageContaining(remedy)
                         .hasMessageNotContaining("first-password"));
     }

@@ -35,9 +35,9 @@ class OperatorProbeTest {
     /** The operator of the old side has two replicas there. */
     @Test
     void anOperatorThatRunsWhileItIsToBePausedIsToldOf() {
-        assertThat(probe.watches(PLAN)).isTrue();
+        assertThat(probe.supportsPlan(PLAN)).isTrue();
 
-        assertThat(probe.differences(TestSides.orders(), at(1, Direction.FORWARD)))
+        assertThat(probe.findDrift(TestSides.orders(), at(1, Direction.FORWARD)))
                 .singleElement()
                 .asString()
                 .isEqualTo("operator k8ssandra-operator/k8ssandra-operator is scaled to 2 replicas, expected zero until"
@@ -48,16 +48,16 @@ class OperatorProbeTest {
                 OPERATOR.namespace(),
                 OPERATOR.deployment(),
                 Map.of("spec", Map.of("replicas", 0)));
-        assertThat(probe.differences(TestSides.orders(), at(1, Direction.FORWARD)))
+        assertThat(probe.findDrift(TestSides.orders(), at(1, Direction.FORWARD)))
                 .isEmpty();
     }
 
     @Test
     void beforeItIsPausedAndWhenItIsScaledUpAgainItMayRun() {
-        assertThat(probe.differences(TestSides.orders(), at(0, Direction.FORWARD)))
+        assertThat(probe.findDrift(TestSides.orders(), at(0, Direction.FORWARD)))
                 .isEmpty();
-        assertThat(probe.differences(TestSides.orders(), at(0, Direction.BACK))).isEmpty();
-        assertThat(probe.differences(TestSides.orders(), at(2, Direction.FORWARD)))
+        assertThat(probe.findDrift(TestSides.orders(), at(0, Direction.BACK))).isEmpty();
+        assertThat(probe.findDrift(TestSides.orders(), at(2, Direction.FORWARD)))
                 .isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.planning.AddDatacenterPlan;
+import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kubernetes.client.TestSides;
@@ -18,7 +18,7 @@ public final class TestK8ssandraPlans {
         Cluster orders = TestSides.orders();
         KubernetesView view = new KubernetesSurvey(new TestSides()).look(orders);
         KubernetesMove move = new KubernetesMove(orders, Optional.of(view), Resource.EMPTY);
-        return new AddDatacenterPlan(TestClusters.POLICY)
-                .of("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(move));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY)
+                .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(move));
     }
 }

@@ -39,7 +39,7 @@ public final class FakePlanner implements Planner {
     }
 
     @Override
-    public ChangePlan plan(String fleet, Cluster cluster) {
+    public ChangePlan createPlan(String fleet, Cluster cluster) {
         if (cluster.datacenters().isEmpty()) {
             throw Refusal.conflict("A cluster has datacenters");
         }
@@ -48,7 +48,7 @@ public final class FakePlanner implements Planner {
     }
 
     @Override
-    public List<Fact> facts(Cluster cluster) {
+    public List<Fact> readFacts(Cluster cluster) {
         return facts;
     }
 

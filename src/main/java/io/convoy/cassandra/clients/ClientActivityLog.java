@@ -1,0 +1,232 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.base.DurationText;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Plurals;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The accumulated results of a series of client samples of one datacenter. The log is stored in the run notes and
+ * becomes a table in the evidence.
+ *
+ * @param begun the time of the first sample
+ * @param latest the sample with which the next one is compared
+ * @param requests all counted requests, by table
+ * @param clients every client that was connected at a sample, by name
+ * @param lastRequest the time of the latest sample that found new requests
+ * @param alert the requests that the operator has not acknowledged yet
+ * @param compared when each table last had reads that may be Convoy's own
+ * @param gaps what could not be observed, one sentence each
+ */
+record ClientActivityLog(
+        Instant begun,
+        ClientSample latest,
+        Map<String, Long> requests,
+        Map<String, Sighting> clients,
+        Optional<Instant> lastRequest,
+        Optional<Alert> alert,
+        Map<String, Instant> compared,
+        Set<String> gaps) {
+
+    /**
+     * The time without reads after which the comparison of a table counts as finished. A running comparison rereads
+     * doubtful rows at every poll.
+     */
+    private static final Duration COMPARISON_IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    /** The number of logged clients is limited, because a client can use a new name at every start. */
+    private static final int MAX_CLIENTS = 200;
+
+    /**
+     * The last observation of one client.
+     *
+     * @param hasWorked whether the client has ever sent more than heartbeats
+     */
+    record Sighting(String description, boolean isTool, boolean hasWorked) {}
+
+    /** The unacknowledged requests that arrived after {@code since}, by table. */
+    record Alert(Instant since, Map<String, Long> requests) {
+
+        Alert {
+            requests = Map.copyOf(requests);
+        }
+    }
+
+    ClientActivityLog {
+        requests = Collections.unmodifiableMap(new TreeMap<>(requests));
+        clients = Collections.unmodifiableMap(new TreeMap<>(clients));
+        compared = Map.copyOf(compared);
+        gaps = Collections.unmodifiableSet(new TreeSet<>(gaps));
+    }
+
+    static ClientActivityLog startWith(ClientSample sample) {
+        return new ClientActivityLog(
+                        sample.taken(),
+                        sample,
+                        Map.of(),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of(),
+                        Set.of())
+                .addSample(sample, ClientActivity.NONE, false);
+    }
+
+    /** Returns the client activity between the log's latest sample and the given one. */
+    ClientActivity computeActivity(ClientSample sample, ClientActivity.OwnReads ownReads, StepContext context) {
+        return ClientActivity.between(
+                latest,
+                sample,
+                ownReads,
+                compared.keySet(),
+                client -> StepObjections.isWaived(context, client.waiverName()));
+    }
+
+    /**
+     * Returns a copy with the sample and the preceding activity added.
+     *
+     * @param raisesAlert whether new requests need the operator's acknowledgement
+     */
+    ClientActivityLog addSample(ClientSample sample, ClientActivity activity, boolean raisesAlert) {
+        Map<String, Sighting> sightings = new TreeMap<>(clients);
+        for (ConnectedClient client : sample.distinctClients()) {
+
+            boolean hasWorked = activity.activeClients().contains(client.name()) || hasSentRequests(client.name());
+            if (sightings.containsKey(client.name()) || sightings.size() < MAX_CLIENTS) {
+                sightings.put(client.name(), new Sighting(sample.describeClient(client), client.isTool(), hasWorked));
+            }
+        }
+        Set<String> unobserved = new TreeSet<>(gaps);
+        sample.unread().keySet().forEach(node -> unobserved.add(node + " could not be read at one or more samples."));
+        activity.restartedNodes()
+                .forEach(node -> unobserved.add(
+                        node + " restarted; its requests between the last sample and the restart are unknown."));
+        if (sightings.size() >= MAX_CLIENTS) {
+            unobserved.add("Only the first " + MAX_CLIENTS + " clients are listed.");
+        }
+        Map<String, Instant> stillCompared = new TreeMap<>(compared);
+        activity.comparedTables().forEach(table -> stillCompared.put(table, sample.taken()));
+        stillCompared.values().removeIf(lastRead -> lastRead.plus(COMPARISON_IDLE_TIMEOUT).isBefore(sample.taken()));
+        Optional<Alert> openAlert = raisesAlert && !activity.isQuiet()
+                ? Optional.of(new Alert(
+                        alert.map(Alert::since).orElse(latest.taken()),
+                        sumCounts(alert.map(Alert::requests).orElse(Map.of()), activity.requests())))
+                : alert;
+        return new ClientActivityLog(
+                begun,
+                sample.fillUnreadNodesFrom(latest),
+                sumCounts(requests, activity.requests()),
+                sightings,
+                activity.isQuiet() ? lastRequest : Optional.of(sample.taken()),
+                openAlert,
+                stillCompared,
+                unobserved);
+    }
+
+    ClientActivityLog withGap(String description) {
+        Set<String> unobserved = new TreeSet<>(gaps);
+        unobserved.add(description);
+        return new ClientActivityLog(begun, latest, requests, clients, lastRequest, alert, compared, unobserved);
+    }
+
+    /**
+     * Returns the objection for the open alert, if there is one. Its name includes the alert's time, so that a waiver
+     * acknowledges these requests but no later ones.
+     */
+    Optional<StepObjection> findAlertObjection(String datacenter) {
+        return alert.map(
+                openAlert -> StepObjection.waivable(
+                        "client",
+                        "requests@" + datacenter + "/" + openAlert.since().truncatedTo(ChronoUnit.MILLIS),
+                        "Requests reached " + datacenter + " after " + DurationText.formatInstant(openAlert.since()) + ": "
+                                + ClientMessages.formatRequestCounts(openAlert.requests()) + ". Connected at a sample: "
+                                + listApplications()
+                                + ". Correct the sender, which may be a periodic job, then waive this name; it covers no later request."));
+    }
+
+    /**
+     * Clears the alert if the operator has waived it. Call this before adding a sample, because the operator has not
+     * seen that sample's requests.
+     */
+    ClientActivityLog clearAlertIfWaived(String datacenter, StepContext context) {
+        boolean isWaived = findAlertObjection(datacenter)
+                .filter(objection -> StepObjections.isWaived(context, objection.name()))
+                .isPresent();
+        return isWaived ? withoutAlert() : this;
+    }
+
+    ClientActivityLog withoutAlert() {
+        return new ClientActivityLog(begun, latest, requests, clients, lastRequest, Optional.empty(), compared, gaps);
+    }
+
+    /** Returns whether the client has sent more than heartbeats in any interval. */
+    boolean hasSentRequests(String name) {
+        Sighting client = clients.get(name);
+        return client != null && client.hasWorked();
+    }
+
+    /** Returns the time from the last request, or from the start of the log, to the latest sample. */
+    Duration quietDuration() {
+        return Duration.between(lastRequest.orElse(begun), latest.taken());
+    }
+
+    Measurement toMeasurement(String title, StepContext context, List<String> blindSpots) {
+        List<List<String>> rows = new ArrayList<>();
+        List<String> unobserved = new ArrayList<>(blindSpots);
+        clients.forEach((name, client) -> {
+            boolean isWaived = StepObjections.isWaived(context, "client:" + name);
+            rows.add(List.of("client " + name, client.description(), describeState(client, isWaived)));
+            if (isWaived) {
+                unobserved.add("Requests to a node are attributed to the waived client " + name
+                        + ", up to twice the number of its messages, and are not counted.");
+            }
+        });
+        requests.forEach((table, count) -> rows.add(List.of(table, "", Plurals.format(count, "request"))));
+        if (requests.isEmpty()) {
+            rows.add(
+                    List.of("tables of applications", Plurals.format(latest.nodes().size(), "node"), "no request counted"));
+        }
+        unobserved.addAll(gaps);
+        return new Measurement(
+                title,
+                latest.taken(),
+                ClientMessages.MEASUREMENT_METHOD + " The first sample is of " + DurationText.formatInstant(begun) + ".",
+                List.of("Client or table", "Details", "Observed"),
+                rows,
+                unobserved);
+    }
+
+    private static String describeState(Sighting client, boolean isWaived) {
+        if (client.isTool()) {
+            return "connected; a tool";
+        }
+        return (client.hasWorked() ? "sent more than heartbeats" : "connected") + (isWaived ? "; waived" : "");
+    }
+
+    private String listApplications() {
+        List<String> names = clients.entrySet().stream()
+                .filter(client -> !client.getValue().isTool())
+                .map(Map.Entry::getKey)
+                .toList();
+        return names.isEmpty() ? "no client" : ClientMessages.joinFirstItems(names);
+    }
+
+    private static Map<String, Long> sumCounts(Map<String, Long> first, Map<String, Long> second) {
+        Map<String, Long> totals = new TreeMap<>(first);
+        second.forEach((table, count) -> totals.merge(table, count, Long::sum));
+        return totals;
+    }
+}

@@ -1,0 +1,97 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.StepContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Tracks the clients of a datacenter that will be removed, from the proof that no client is left until its replicas are
+ * withdrawn.
+ */
+final class LeavingDatacenterClientTracker {
+
+    private static final String INACTIVE_CLIENT_BLIND_SPOT =
+            "A client that sent nothing and held no connection at any sample, such as a job with a longer period, is not seen."
+                    + " Neither are a client's contact points.";
+
+    private final ClientSampler sampler;
+    private final String datacenter;
+    private final StepContext context;
+
+    LeavingDatacenterClientTracker(ClientSampler sampler, String datacenter, StepContext context) {
+        this.sampler = sampler;
+        this.datacenter = datacenter;
+        this.context = context;
+    }
+
+    ClientSample takeSample() {
+        return sampler.sampleDatacenter(context.cluster(), datacenter, context.now());
+    }
+
+    /**
+     * Returns an objection for each application that is connected.
+     *
+     * @param allowsIdlePools whether to ignore a client that sends only heartbeats, is also connected to another
+     *     datacenter, and has a driver that keeps pools to all nodes. Any other idle client may be a forgotten job
+     *     between two executions.
+     */
+    List<StepObjection> listConnectedClientObjections(ClientSample sample, ClientActivity activity, boolean allowsIdlePools) {
+        List<ConnectedClient> connectedClients = new ArrayList<>(sample.distinctClients());
+        connectedClients.removeIf(ConnectedClient::isTool);
+        Predicate<ConnectedClient> isActive =
+                client -> activity.activeClients().contains(client.name());
+        Predicate<ConnectedClient> isIdlePool = isActive.negate().and(ConnectedClient::mayUseAllDatacenters);
+        if (allowsIdlePools && connectedClients.stream().anyMatch(isIdlePool)) {
+            Set<String> clientsInOtherDatacenters = sampler.listClientsOutside(context.cluster(), datacenter).stream()
+                    .map(ConnectedClient::name)
+                    .collect(Collectors.toSet());
+            connectedClients.removeIf(isIdlePool.and(client -> clientsInOtherDatacenters.contains(client.name())));
+        }
+        return connectedClients.stream()
+                .map(client -> StepObjection.waivable(
+                        "client",
+                        client.name(),
+                        (isActive.test(client) ? "Sends requests: " : "Connected, no request attributed to it: ")
+                                + sample.describeClient(client) + ". "
+                                + ClientMessages.advisePinning(client, "the datacenter that stays") + ", or stop it."))
+                .toList();
+    }
+
+    /** Returns the log that starts with the last sample of the proof, if there is one. */
+    Optional<ClientActivityLog> findLog() {
+        return context.notes().find(logKey(), ClientActivityLog.class);
+    }
+
+    void saveLog(ClientActivityLog log) {
+        context.notes().put(logKey(), log);
+    }
+
+    void recordProofEvidence(ClientActivityLog log) {
+        context.notes()
+                .putMeasurement(
+                        "clients/proof/" + context.step() + "/" + context.direction(),
+                        log.toMeasurement(
+                                "Clients of " + datacenter + " during " + context.step(),
+                                context,
+                                List.of(INACTIVE_CLIENT_BLIND_SPOT)));
+    }
+
+    void recordEvidenceSinceProof(ClientActivityLog log) {
+        context.notes()
+                .putMeasurement(
+                        logKey(),
+                        log.toMeasurement(
+                                "Clients of " + datacenter + " until its replicas were withdrawn",
+                                context,
+                                List.of(INACTIVE_CLIENT_BLIND_SPOT, ClientMessages.COMPARISON_BLIND_SPOT)));
+    }
+
+    private String logKey() {
+        return "clients/leaving/" + datacenter + "/" + context.direction();
+    }
+}

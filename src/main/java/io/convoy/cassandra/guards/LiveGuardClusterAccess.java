@@ -1,0 +1,153 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.base.RunId;
+import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.link.ClusterConnections;
+import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.marks.HintCounters;
+import io.convoy.cassandra.marks.HintLossSnapshot;
+import io.convoy.cassandra.marks.NodeHintCounts;
+import io.convoy.cassandra.ring.GossipView;
+import io.convoy.cassandra.ring.Peer;
+import io.convoy.cassandra.ring.Ring;
+import io.convoy.cassandra.ring.SchemaReader;
+import io.convoy.cassandra.verify.RepairKeyspaceHandler;
+import io.convoy.cassandra.verify.VerifyDatacenterHandler;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepHandler;
+import io.convoy.execution.run.StepMemory;
+import io.convoy.execution.store.RunReport;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep.RepairKeyspace;
+import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Gives the deletion guards access to real nodes. It polls the comparison and repair handlers with a step memory that
+ * is stored in the run notes.
+ */
+@Singleton
+final class LiveGuardClusterAccess implements GuardClusterAccess {
+
+    private final CassandraConnections connections;
+    private final StepHandler<VerifyDatacenter, ?> comparisonHandler;
+    private final StepHandler<RepairKeyspace, ?> repairHandler;
+    private final ToIntFunction<RunId> furthestStepLookup;
+
+    @Inject
+    LiveGuardClusterAccess(
+            CassandraConnections connections, VerifyDatacenterHandler comparisonHandler, RepairKeyspaceHandler repairHandler, RunService runs) {
+        this(connections, comparisonHandler, repairHandler, run -> findLastStartedIndex(runs.createReport(run).steps()));
+    }
+
+    LiveGuardClusterAccess(
+            CassandraConnections connections,
+            VerifyDatacenterHandler comparisonHandler,
+            RepairKeyspaceHandler repairHandler,
+            ToIntFunction<RunId> furthestStepLookup) {
+        this.connections = connections;
+        this.comparisonHandler = comparisonHandler;
+        this.repairHandler = repairHandler;
+        this.furthestStepLookup = furthestStepLookup;
+    }
+
+    private static int findLastStartedIndex(List<RunReport.StepReport> steps) {
+        return IntStream.range(0, steps.size())
+                .filter(index -> !steps.get(index).attempts().isEmpty())
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public ReplicaLayout readReplicaLayout(Cluster cluster) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        CqlNode node = clusterConnections.connectToAnyNode();
+        return new ReplicaLayout(Ring.of(clusterConnections, node), SchemaReader.readReplications(node));
+    }
+
+    @Override
+    public List<Peer> listDownNodes(Cluster cluster, Ring ring) {
+        GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), connections.forCluster(cluster));
+        if (!gossip.isKnown()) {
+            throw new UnreachableException("No node answers JMX, so Convoy cannot tell which nodes are down");
+        }
+        return ring.peers().stream()
+                .filter(peer -> !gossip.liveNodes().contains(peer.address()))
+                .toList();
+    }
+
+    @Override
+    public Map<String, NodeHints> readHints(Cluster cluster, String datacenter, List<String> addresses) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        NodeResponses<NodeHints> answers = NodeResponses.queryAll(
+                addresses,
+                address -> new NodeHints(
+                        new NodeLocalTables(clusterConnections.cqlNode(address)).readHintTargetsOutside(datacenter),
+                        HintCounters.readTotalHints(clusterConnections.jmxNode(address))),
+                connections.executor());
+        if (!answers.failures().isEmpty()) {
+            throw new UnreachableException("The hints of " + datacenter + " cannot be read: "
+                    + String.join("; ", answers.failures().values()));
+        }
+        return answers.results();
+    }
+
+    @Override
+    public HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now) {
+        return NodeHintCounts.takeSnapshot(connections.forCluster(cluster), addresses, now, connections.executor());
+    }
+
+    @Override
+    public boolean canMissWritesUndetected(Cluster cluster, String keyspace) {
+        CqlNode node = connections.forCluster(cluster).connectToAnyNode();
+        return SchemaReader.readKeyspaces(node).stream()
+                .anyMatch(candidate -> candidate.name().equals(keyspace) && SchemaReader.canMissWritesWithoutHints(node, candidate));
+    }
+
+    @Override
+    public Outcome pollComparison(VerifyDatacenter comparison, StepContext context) {
+        return pollHandler(
+                comparisonHandler,
+                comparison,
+                context,
+                "comparison/" + comparison.datacenter() + "/" + String.join(",", comparison.keyspaces()));
+    }
+
+    @Override
+    public Outcome pollRepair(RepairKeyspace repair, StepContext context) {
+        return pollHandler(repairHandler, repair, context, "repair/" + repair.keyspace());
+    }
+
+    @Override
+    public int findFurthestStep(RunId run) {
+        return furthestStepLookup.applyAsInt(run);
+    }
+
+    private static <S extends Step, M extends Record> Outcome pollHandler(
+            StepHandler<S, M> handler, S step, StepContext context, String subject) {
+        String key = "guard-memory/" + context.step() + "/" + subject;
+        StepMemory<M> memory = new StepMemory<>(context.notes().find(key, handler.memoryType()));
+        try {
+            Outcome outcome = handler.advance(step, context, memory);
+            if (outcome instanceof Outcome.Done) {
+                memory.clear();
+            }
+            return outcome;
+        } finally {
+            memory.get().ifPresentOrElse(state -> context.notes().put(key, state), () -> context.notes()
+                    .remove(key));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.convoy.cassandra.leases;
+
+import io.convoy.cassandra.link.JmxNode;
+import io.convoy.cassandra.link.StorageService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.management.Attribute;
+import javax.management.JMException;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+
+/**
+ * Reads and writes a node's outbound stream limits in MiB/s, where 0 means unlimited. Entire-SSTable streaming has
+ * separate limits. Streams to another datacenter are subject to both the inter-datacenter and the general limits.
+ */
+final class NodeStreamLimits {
+
+    static final List<String> GENERAL_ATTRIBUTES =
+            List.of("StreamThroughputMebibytesPerSec", "EntireSSTableStreamThroughputMebibytesPerSec");
+    static final List<String> INTER_DC_ATTRIBUTES =
+            List.of("InterDCStreamThroughputMebibytesPerSec", "EntireSSTableInterDCStreamThroughputMebibytesPerSec");
+
+    private static final ObjectName STORAGE_SERVICE = StorageService.toObjectName("org.apache.cassandra.db:type=StorageService");
+
+    private static final double MEBIBYTES_PER_MEGABIT = 1_000_000.0 / 8 / 1024 / 1024;
+
+    private final JmxNode node;
+
+    NodeStreamLimits(JmxNode node) {
+        this.node = node;
+    }
+
+    Map<String, Double> readLimits() {
+        return node.call(beans -> {
+            Map<String, Double> limits = new TreeMap<>();
+            for (String name : Stream.concat(GENERAL_ATTRIBUTES.stream(), INTER_DC_ATTRIBUTES.stream()).toList()) {
+                limits.put(name, ((Number) beans.getAttribute(STORAGE_SERVICE, name + "AsDouble")).doubleValue());
+            }
+            return limits;
+        });
+    }
+
+    void writeLimits(Map<String, Double> limits) {
+        boolean unused = node.call(beans -> {
+            for (Map.Entry<String, Double> limit : limits.entrySet()) {
+                writeLimit(beans, limit.getKey(), limit.getValue());
+            }
+            return true;
+        });
+    }
+
+    /**
+     * Writes one limit. The MBeans accept only integers, so a fractional value, such as the old default of 200 Mbit/s,
+     * is written in Mbit/s.
+     */
+    private static void writeLimit(MBeanServerConnection beans, String name, double mebibytes)
+            throws IOException, JMException {
+        long rounded = Math.round(mebibytes);
+        boolean isWhole = Math.abs(mebibytes - rounded) < 0.01;
+        if (isWhole || name.startsWith("Entire")) {
+            beans.setAttribute(STORAGE_SERVICE, new Attribute(name, (int) Math.max(mebibytes > 0 ? 1 : 0, rounded)));
+        } else {
+            beans.setAttribute(STORAGE_SERVICE, new Attribute(name.replace("MebibytesPerSec", "MbitPerSec"), (int)
+                    Math.round(mebibytes / MEBIBYTES_PER_MEGABIT)));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.convoy.cassandra.leases;
+
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The rate at which old nodes may currently stream to new ones.
+ *
+ * @param plannedMebibytes the rate in MiB/s that the plan specifies, if any
+ * @param share the fraction of the full rate that the clients currently tolerate
+ */
+record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
+
+    private static final int FULL_RATE_CONCURRENCY = 4;
+    private static final int HALF_RATE_CONCURRENCY = 2;
+
+    /** Cassandra's default limit in MiB/s. It is the full rate for an unlimited node that must be slowed down. */
+    private static final double DEFAULT_MEBIBYTES = 24;
+
+    static StreamRateTarget of(Optional<Long> bytesPerSecond, AdaptiveConcurrencyLimit concurrencyLimit) {
+        double share = concurrencyLimit.concurrency() >= FULL_RATE_CONCURRENCY ? 1 : concurrencyLimit.concurrency() >= HALF_RATE_CONCURRENCY ? 0.5 : 0.25;
+        return new StreamRateTarget(bytesPerSecond.map(bytes -> Math.max(1, bytes >> 20)), share);
+    }
+
+    boolean keepsOriginalLimits() {
+        return plannedMebibytes.isEmpty() && share == 1;
+    }
+
+    /** Returns the stream limits that a node should have, given its original limits. */
+    Map<String, Double> computeLimits(Map<String, Double> originalLimits) {
+        Map<String, Double> limits = new HashMap<>(originalLimits);
+        NodeStreamLimits.INTER_DC_ATTRIBUTES.forEach(name -> limits.computeIfPresent(name, (key, original) -> computeInterDcLimit(original)));
+        plannedMebibytes.ifPresent(fullRate -> NodeStreamLimits.GENERAL_ATTRIBUTES.forEach(name -> limits.computeIfPresent(
+                name, (key, original) -> original == 0 ? 0 : Math.max(original, fullRate.doubleValue()))));
+        return limits;
+    }
+
+    private double computeInterDcLimit(double original) {
+        if (keepsOriginalLimits()) {
+            return original;
+        }
+        double fullRate = plannedMebibytes.map(Long::doubleValue).orElse(original == 0 ? DEFAULT_MEBIBYTES : original);
+        return share == 1 ? fullRate : Math.max(1, Math.floor(fullRate * share));
+    }
+}

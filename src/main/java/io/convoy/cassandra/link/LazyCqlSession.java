@@ -1,0 +1,35 @@
+package io.convoy.cassandra.link;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the shared CQL session to one node. The first caller opens it, or reopens it after it was closed, while other
+ * callers wait.
+ */
+final class LazyCqlSession {
+
+    private final Supplier<CqlNode> opener;
+    private @Nullable CqlNode session;
+
+    LazyCqlSession(Supplier<CqlNode> opener) {
+        this.opener = opener;
+    }
+
+    synchronized CqlNode getOrOpen() {
+        CqlNode current = session;
+        if (current == null || current.isClosed()) {
+            current = opener.get();
+            session = current;
+        }
+        return current;
+    }
+
+    synchronized void close() {
+        CqlNode current = session;
+        session = null;
+        if (current != null) {
+            current.close();
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.convoy.cassandra.link;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The exponential backoff for a node whose last calls have all failed.
+ *
+ * @param failures the number of consecutive failures
+ * @param retryAt the time before which nothing new is started on the node; gossip needs about 20 seconds to notice that
+ *     a source is down
+ * @param cause the cause of the last failure
+ */
+public record NodeBackoff(int failures,@JsonProperty("again")  Instant retryAt, String cause) {
+
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(2);
+    private static final int MAX_DOUBLINGS = 5;
+
+    public static final NodeBackoff NONE = new NodeBackoff(0, Instant.EPOCH, "");
+
+    public NodeBackoff withFailure(String failureCause, Instant now) {
+        Duration delay = INITIAL_DELAY.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS));
+        return new NodeBackoff(failures + 1, now.plus(delay), failureCause);
+    }
+}

@@ -1,8 +1,0 @@
-package io.convoy.cassandra.nodes;
-
-/**
- * The step memory that records which node was last asked to leave the ring.
- *
- * @param failed whether that attempt failed, in which case the next attempt asks the node again
- */
-record Leaving(String address, boolean failed) {}

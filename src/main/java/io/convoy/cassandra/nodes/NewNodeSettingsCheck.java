@@ -1,0 +1,107 @@
+package io.convoy.cassandra.nodes;
+
+import io.convoy.cassandra.settings.EffectiveSettings;
+import io.convoy.cassandra.settings.SettingKeys;
+import io.convoy.execution.run.Outcome;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
+import io.convoy.provision.SettingsComparison;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides which settings of new nodes are compared and which differences stop the run. It does no I/O. */
+final class NewNodeSettingsCheck {
+
+    private final VerifySettings step;
+    private final EffectiveSettings expected;
+    private final SettingsComparison comparison = new SettingsComparison();
+    private final List<String> nodesRequiringLogin = new ArrayList<>();
+    private final List<String> nodesWithoutLogin = new ArrayList<>();
+    private boolean hasWrongTokens;
+
+    NewNodeSettingsCheck(VerifySettings step, EffectiveSettings source) {
+        this.step = step;
+        this.expected = source.withOverrides(step.planned()).withOverrides(step.chosen());
+        step.chosen().forEach(comparison::recordDeliberateChange);
+    }
+
+    /**
+     * Adds a node to the check. The settings are empty if the node requires a login but has no roles to verify one yet.
+     */
+    void addNode(String node, Optional<EffectiveSettings> settings) {
+        settings.ifPresentOrElse(actual -> compareNode(node, actual), () -> addNodeRequiringLogin(node));
+    }
+
+    private void addNodeRequiringLogin(String node) {
+        if (expected.requiresLogin()) {
+            nodesRequiringLogin.add(node);
+            comparison.recordNotChecked(node, "all other settings, which a later step reads when the node admits logins");
+        } else {
+            comparison.compareSetting(
+                    node,
+                    SettingKeys.AUTHENTICATOR,
+                    expected.find(SettingKeys.AUTHENTICATOR),
+                    Optional.of("one that asks for a login"),
+                    true);
+        }
+    }
+
+    private void compareNode(String node, EffectiveSettings actual) {
+        Set<String> keys = new TreeSet<>(expected.values().keySet());
+        keys.addAll(actual.values().keySet());
+        for (String key : keys) {
+            Optional<String> expectedValue = expected.find(key);
+            if (key.equals("seeds")
+                    || (SettingKeys.isHostSpecific(key) && !step.chosen().containsKey(key))) {
+                continue;
+            }
+            if (expectedValue.filter(value -> value.contains("${node.")).isPresent()) {
+                comparison.recordNotChecked(node, key + ", which differs from node to node");
+                continue;
+            }
+            boolean isEqual = expectedValue.filter(value -> actual.hasValue(key, value)).isPresent();
+            comparison.compareSetting(node, key, expectedValue, isEqual ? expectedValue : actual.find(key), isCritical(key, actual));
+            hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key, actual);
+        }
+        if (expected.requiresLogin() && !actual.requiresLogin()) {
+            nodesWithoutLogin.add(node);
+        }
+    }
+
+    private boolean isCritical(String key, EffectiveSettings actual) {
+        return switch (key) {
+            // The number of tokens need not match the source's. It is critical only if the plan specifies it.
+            case SettingKeys.TOKENS ->
+                step.planned().containsKey(key) || step.chosen().containsKey(key);
+            // Operators sometimes disable hints temporarily on running nodes, so a new node with hints enabled is never
+            // a critical difference.
+            case "hinted_handoff_enabled" -> !actual.hasValue(key, "true");
+            default -> SettingKeys.isCritical(key);
+        };
+    }
+
+    boolean hasCriticalDifferences() {
+        return comparison.hasCriticalDifferences();
+    }
+
+    Outcome outcome() {
+        if (comparison.toOutcome() instanceof Outcome.Blocked blocked) {
+            String exposureWarning = nodesWithoutLogin.isEmpty()
+                    ? ""
+                    : "Stop " + String.join(", ", nodesWithoutLogin)
+                            + " now: any client can read and change the cluster's data there without a login. ";
+            String tokenAdvice = hasWrongTokens
+                    ? ". A node cannot change num_tokens after it has joined: roll back to replace it"
+                    : "";
+            return new Outcome.Blocked(exposureWarning + blocked.reason() + tokenAdvice, blocked.checkAgainAfter());
+        }
+        List<String> evidence = new ArrayList<>();
+        if (!nodesRequiringLogin.isEmpty()) {
+            evidence.add("A connection without credentials was asked to log in by " + String.join(", ", nodesRequiringLogin));
+        }
+        evidence.addAll(comparison.evidence());
+        return new Outcome.Done(evidence);
+    }
+}

@@ -1,0 +1,193 @@
+package io.convoy.cassandra.planning;
+
+import static java.util.Comparator.naturalOrder;
+
+import io.convoy.base.ByteSize;
+import io.convoy.cassandra.preflight.CassandraClusterMigration;
+import io.convoy.cassandra.preflight.DatacenterMigration;
+import io.convoy.cassandra.preflight.PlanningPolicy;
+import io.convoy.cassandra.preflight.PreflightChecks;
+import io.convoy.cassandra.preflight.TopologyProjection;
+import io.convoy.cassandra.ring.Topology;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep.ForgetRebuild;
+import io.convoy.plan.model.CassandraStep.PauseRepairs;
+import io.convoy.plan.model.CassandraStep.ResumeRepairs;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Fact;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.Overview;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.PlatformPhases;
+import io.convoy.plan.model.StepDraft;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Builds the plan that adds datacenters to a cluster and removes the old ones that they replace.
+ *
+ * <p>Several new datacenters join together and are filled one after the other. Then the clients of each move, and the
+ * old datacenters leave after a single point of no return.
+ *
+ * <p>The plan is a pure function of the cluster's target, the policy and the observed ring: the same input gives the
+ * same bytes, regardless of the order in which nodes and keyspaces were read. The phases and their guarantees are:
+ *
+ * <ol>
+ * <li>Preflight and safety: no node joins before every keyspace is replicated per datacenter.
+ * <li>Provision: the new nodes are in the ring and empty.
+ * <li>Replication: system_auth comes first; afterwards every write reaches both datacenters.
+ * <li>Freeze, rebuild and release: existing data is copied while no table can be dropped.
+ * <li>Verification, cutover and point of no return: until here every write also goes to the source, so the run can be
+ * rolled back.
+ * <li>Retirement: system_auth keeps one replica in the old datacenter until its last node has left.
+ * <li>Aftercare.
+ * </ol>
+ */
+public final class AddDatacenterPlanBuilder {
+
+    private final PlanningPolicy policy;
+
+    public AddDatacenterPlanBuilder(PlanningPolicy policy) {
+        this.policy = policy;
+    }
+
+    /**
+     * Builds the plan for nodes that the provisioner manages. Without an observed ring, the result is a blocked draft.
+     */
+    public ChangePlan buildPlan(String fleet, Cluster cluster, Optional<Topology> observedTopology) {
+        return buildPlan(fleet, CassandraClusterMigration.of(cluster, observedTopology));
+    }
+
+    ChangePlan buildPlan(String fleet, CassandraClusterMigration clusterMigration) {
+        ChangePlan plan = new ChangePlan(
+                fleet,
+                clusterMigration.firstMigration().cluster().name(),
+                DatacenterMigration.STRATEGY,
+                DatacenterPlanSummary.summarizeMigration(clusterMigration),
+                new PreflightChecks(policy).collectFindings(clusterMigration),
+                collectFacts(clusterMigration),
+                createSteps(clusterMigration, new ProvisionerNodeSteps(policy)));
+        return plan.withOverview(createOverview(clusterMigration.firstMigration()));
+    }
+
+    /** Builds the plan for nodes that a platform such as Kubernetes starts and stops. */
+    public ChangePlan buildPlan(String fleet, Cluster cluster, Optional<Topology> observedTopology, PlatformPhases platform) {
+        return buildPlan(fleet, CassandraClusterMigration.of(cluster, observedTopology), platform);
+    }
+
+    ChangePlan buildPlan(String fleet, CassandraClusterMigration clusterMigration, PlatformPhases platform) {
+        PlatformNodeSteps nodeSteps = new PlatformNodeSteps(clusterMigration, policy, platform);
+        List<Finding> findings = new ArrayList<>(nodeSteps.collectFindings());
+        findings.addAll(new PreflightChecks(policy).collectFindings(clusterMigration));
+        findings.sort(Comparator.comparing(Finding::severity).reversed());
+        ChangePlan plan = new ChangePlan(
+                fleet,
+                clusterMigration.firstMigration().cluster().name(),
+                platform.strategy(),
+                DatacenterPlanSummary.summarizeMigration(clusterMigration) + " " + platform.summary(),
+                findings,
+                collectFacts(clusterMigration, platform),
+                createSteps(clusterMigration, nodeSteps));
+        return plan.withOverview(createOverview(clusterMigration.firstMigration()));
+    }
+
+    List<Fact> collectFacts(CassandraClusterMigration clusterMigration, PlatformPhases platform) {
+        return Stream.concat(platform.facts().stream(), collectFacts(clusterMigration).stream()).toList();
+    }
+
+    private static Overview createOverview(DatacenterMigration migration) {
+        Map<String, ByteSize> freeSpace = new HashMap<>();
+        migration.members().forEach(member -> member.diskFree()
+                .ifPresent(size -> freeSpace.merge(member.datacenter(), size, BinaryOperator.minBy(naturalOrder()))));
+        return Overview.of(
+                migration.cluster(), freeSpace, migration.observedTopology().map(Topology::sizeByKeyspace).orElse(Map.of()));
+    }
+
+    List<Fact> collectFacts(CassandraClusterMigration clusterMigration) {
+        return PlanFacts.collectFacts(clusterMigration, policy);
+    }
+
+    private List<PlannedStep> createSteps(CassandraClusterMigration clusterMigration, NodeLifecycleSteps nodeSteps) {
+        List<StepDraft> drafts = new ArrayList<>(new SafetyPhase(clusterMigration.firstMigration(), policy).draftSteps(nodeSteps.preparationSteps()));
+        clusterMigration.datacenterMigrations().forEach(migration -> drafts.addAll(new ProvisionPhase(migration, policy).createSteps(nodeSteps.startSteps(migration))));
+        Optional<Topology> topology = clusterMigration.firstMigration().observedTopology();
+        for (DatacenterMigration plannedMigration : clusterMigration.datacenterMigrations()) {
+            DatacenterMigration migration = plannedMigration.withTopology(topology);
+            drafts.addAll(nodeSteps.beforeFillSteps(migration));
+            List<DatacenterMigration> batches = migration.splitIntoBatches();
+            for (int i = 0; i < batches.size(); i++) {
+                DatacenterMigration batch = batches.get(i);
+                drafts.addAll(new ReplicationPhase(batch, policy).createSteps(i == 0));
+                drafts.addAll(new RebuildPhase(batch, policy).createSteps(nodeSteps));
+            }
+            topology = TopologyProjection.projectAfterRebuild(migration);
+        }
+        drafts.addAll(createDepartureSteps(clusterMigration.replacingMigrations(), topology, nodeSteps));
+        clusterMigration.datacenterMigrations().stream().map(this::createForgetRebuildStep).forEach(drafts::add);
+        drafts.addAll(nodeSteps.aftercareSteps());
+        if (SafetyPhase.hasReaper(clusterMigration.firstMigration())) {
+            drafts.add(createResumeRepairsStep(clusterMigration.firstMigration()));
+        }
+        // A Kubernetes operator maintains the seeds of its pods itself.
+        if (!clusterMigration.firstMigration().isOperatorManaged()) {
+            drafts.add(SettingsSteps.draftSeedCheck());
+        }
+        return StepDraft.assignIds(drafts);
+    }
+
+    /**
+     * Creates the steps from the cutover to the retirement of the old datacenters.
+     *
+     * @param fullTopology the expected ring after all new datacenters have been filled
+     */
+    private List<StepDraft> createDepartureSteps(List<DatacenterMigration> migrations, Optional<Topology> fullTopology, NodeLifecycleSteps nodeSteps) {
+        if (migrations.isEmpty()) {
+            return List.of();
+        }
+        List<StepDraft> drafts = new ArrayList<>();
+        migrations.forEach(migration -> drafts.addAll(new CutoverPhase(migration, policy).createSteps()));
+        drafts.add(CutoverPhase.draftPointOfNoReturn(
+                migrations.stream().map(DatacenterMigration::source).toList()));
+        drafts.addAll(nodeSteps.detachSteps());
+        Optional<Topology> topology = fullTopology;
+        for (DatacenterMigration plannedMigration : migrations) {
+            DatacenterMigration migration = plannedMigration.withTopology(topology);
+            drafts.addAll(new RetirementPhase(migration, policy).createSteps(nodeSteps.retirementSteps(migration)));
+            topology = TopologyProjection.projectAfterSourceRemoval(migration);
+        }
+        return drafts;
+    }
+
+    private StepDraft createResumeRepairsStep(DatacenterMigration migration) {
+        String remainingDatacenter = migration.replacesSource() ? migration.targetName() : migration.source();
+        StepDraft draft = StepDraft.of(
+                        "aftercare",
+                        "resume-repairs",
+                        "Have Reaper repair again, by way of " + remainingDatacenter,
+                        new ResumeRepairs(remainingDatacenter),
+                        policy.rates().schemaChange())
+                .withReason("Reaper keeps the contact points that it was once given. If they leave, it repairs no more and"
+                        + " tells nobody.");
+        return migration.replacesSource()
+                ? draft.notUndone("This step comes after the point of no return.")
+                : draft.undoneBy(new PauseRepairs(), "Repairs would get in the way of nodes that leave.");
+    }
+
+    private StepDraft createForgetRebuildStep(DatacenterMigration migration) {
+        return StepDraft.of(
+                        "aftercare",
+                        "forget-rebuild-" + migration.targetName(),
+                        "Clear the rebuild history of the new nodes",
+                        new ForgetRebuild(migration.targetName()),
+                        policy.rates().schemaChange())
+                .withReason("Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently"
+                        + " skip these ranges.")
+                .notUndone("The list is not needed once the rebuild is done.");
+    }
+}

@@ -1,0 +1,34 @@
+package io.convoy.cassandra.planning;
+
+import io.convoy.cassandra.preflight.DatacenterMigration;
+import io.convoy.plan.model.StepDraft;
+import java.util.List;
+import java.util.Optional;
+
+/** Supplies the steps of a plan that depend on what runs the nodes: a provisioner or a platform such as Kubernetes. */
+interface NodeLifecycleSteps {
+
+    /** Returns the steps that run after the first preflight check and before the cluster is changed. */
+    List<StepDraft> preparationSteps();
+
+    /** Returns the steps that start the nodes of the migration's new datacenter. */
+    List<StepDraft> startSteps(DatacenterMigration migration);
+
+    /** Returns the steps that run after the new datacenter has joined and before any data is copied to it. */
+    List<StepDraft> beforeFillSteps(DatacenterMigration migration);
+
+    /** Returns the steps that copy the data in place of Convoy's own rebuild, or empty to use that rebuild. */
+    Optional<List<StepDraft>> customFillSteps(DatacenterMigration migration);
+
+    /**
+     * Returns the steps that run after the point of no return and before the first keyspace is removed from an old
+     * datacenter.
+     */
+    List<StepDraft> detachSteps();
+
+    /** Returns the steps that delete the old datacenter's nodes and their data after they have left the ring. */
+    List<StepDraft> retirementSteps(DatacenterMigration migration);
+
+    /** Returns the steps that run when only the new nodes are left. */
+    List<StepDraft> aftercareSteps();
+}

@@ -1,0 +1,181 @@
+package io.convoy.cassandra.planning;
+
+import io.convoy.cassandra.model.Keyspace;
+import io.convoy.cassandra.preflight.CassandraClusterMigration;
+import io.convoy.cassandra.preflight.DatacenterMigration;
+import io.convoy.cassandra.preflight.KeyspaceMigration;
+import io.convoy.cassandra.preflight.OperatorReplication;
+import io.convoy.cassandra.preflight.PlanningPolicy;
+import io.convoy.cassandra.preflight.WorkRates;
+import io.convoy.plan.model.CassandraStep.ForgetRebuild;
+import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.PlatformPhases;
+import io.convoy.plan.model.PlatformPhases.DatacenterRebuildInput;
+import io.convoy.plan.model.StepDraft;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Supplies the steps for nodes that a platform such as Kubernetes starts and stops. The platform stops nodes without
+ * decommissioning them, so a rollback removes them from the ring afterwards.
+ */
+final class PlatformNodeSteps implements NodeLifecycleSteps {
+
+    private final CassandraClusterMigration clusterMigration;
+    private final DatacenterMigration firstMigration;
+    private final WorkRates rates;
+    private final PlatformPhases platform;
+
+    PlatformNodeSteps(CassandraClusterMigration clusterMigration, PlanningPolicy policy, PlatformPhases platform) {
+        this.clusterMigration = clusterMigration;
+        this.firstMigration = clusterMigration.firstMigration();
+        this.rates = policy.rates();
+        this.platform = platform;
+    }
+
+    /**
+     * Returns the platform's findings, and a blocker for each datacenter in the ring that the platform does not know.
+     */
+    List<Finding> collectFindings() {
+        List<Finding> findings = new ArrayList<>(platform.findings());
+        firstMigration.existingDatacenters().stream()
+                .filter(datacenter -> firstMigration.observedTopology().isPresent())
+                .filter(datacenter -> !platform.datacenters().contains(datacenter))
+                .map(datacenter -> new Finding(
+                        Finding.Severity.BLOCKER,
+                        "datacenter " + datacenter,
+                        "It is in the ring, but the K8ssandraCluster does not know it. The new operator would take its"
+                                + " replicas of system_auth away, and nobody could log in there.",
+                        "Add it to spec.externalDatacenters of the old K8ssandraCluster, spelled exactly so, and plan"
+                                + " again."))
+                .forEach(findings::add);
+        return findings;
+    }
+
+    @Override
+    public List<StepDraft> preparationSteps() {
+        return platform.prepareSteps();
+    }
+
+    /** Returns the start steps for the first migration only, because all new datacenters start together. */
+    @Override
+    public List<StepDraft> startSteps(DatacenterMigration migration) {
+        if (!isFirst(migration)) {
+            return List.of();
+        }
+        List<StepDraft> steps = new ArrayList<>();
+        firstMigration.keyspaces().stream()
+                .filter(keyspace -> OperatorReplication.isManagedByOperator(keyspace.name(), firstMigration))
+                .filter(keyspace -> !keyspace.isSystemAuth())
+                .map(this::draftReplicationHold)
+                .forEach(steps::add);
+        firstMigration.newDatacenters().stream().map(PlatformNodeSteps::draftNoNodesCheck).forEach(steps::add);
+        steps.addAll(platform.startSteps());
+        return steps;
+    }
+
+    private boolean isFirst(DatacenterMigration migration) {
+        return migration.targetName().equals(firstMigration.targetName());
+    }
+
+    @Override
+    public List<StepDraft> beforeFillSteps(DatacenterMigration migration) {
+        return isFirst(migration) ? List.of() : List.of(draftForgetRebuild(migration.targetName()));
+    }
+
+    @Override
+    public List<StepDraft> detachSteps() {
+        return platform.detachSteps();
+    }
+
+    /** Returns the retirement steps for the last migration only, because all old datacenters are deleted together. */
+    @Override
+    public List<StepDraft> retirementSteps(DatacenterMigration migration) {
+        DatacenterMigration lastMigration = clusterMigration.datacenterMigrations().get(clusterMigration.datacenterMigrations().size() - 1);
+        return migration.targetName().equals(lastMigration.targetName()) ? platform.retireSteps() : List.of();
+    }
+
+    @Override
+    public List<StepDraft> aftercareSteps() {
+        return platform.aftercareSteps();
+    }
+
+    @Override
+    public Optional<List<StepDraft>> customFillSteps(DatacenterMigration migration) {
+        return platform.rebuildPlanner()
+                .map(filler -> filler.planRebuild(new DatacenterRebuildInput(
+                        migration.targetName(), migration.source(), findFilledSibling(migration), countReplicasByKeyspace(migration), rates.estimateRebuild(migration))));
+    }
+
+    /**
+     * Returns the first new datacenter if it can be the source for this one. It must have every keyspace, because a
+     * plain rebuild takes all keyspaces from one datacenter, including those of an earlier batch.
+     */
+    private Optional<String> findFilledSibling(DatacenterMigration migration) {
+        String firstTarget = firstMigration.targetName();
+        boolean firstHasAllKeyspaces = observedKeyspaces(migration)
+                .map(Keyspace::replication)
+                .allMatch(replication -> replication.replicasIn(migration.source()) == 0 || replication.replicasIn(firstTarget) > 0);
+        return firstHasAllKeyspaces && !isFirst(migration) ? Optional.of(firstTarget) : Optional.empty();
+    }
+
+    private static Map<String, Integer> countReplicasByKeyspace(DatacenterMigration migration) {
+        Map<String, Integer> replicas = new HashMap<>();
+        observedKeyspaces(migration).forEach(keyspace -> replicas.put(keyspace.name(), 0));
+        migration.keyspaces()
+                .forEach(keyspace ->
+                        replicas.put(keyspace.name(), keyspace.expandedReplication().replicasIn(migration.targetName())));
+        replicas.keySet().removeIf(name -> OperatorReplication.isManagedByOperator(name, migration));
+        return replicas;
+    }
+
+    private static Stream<Keyspace> observedKeyspaces(DatacenterMigration migration) {
+        return migration.observedTopology().stream().flatMap(topology -> topology.keyspaces().stream());
+    }
+
+    private StepDraft draftForgetRebuild(String target) {
+        return StepDraft.of(
+                        "rebuild",
+                        "forget-earlier-rebuild-" + target,
+                        "Clear what the operator's own rebuild of " + target + " has noted",
+                        new ForgetRebuild(target),
+                        rates.schemaChange())
+                .withReason(
+                        "k8ssandra-operator fills every datacenter but the first of its cluster by a plain rebuild, from"
+                                + " one that is empty itself. Cassandra would skip the ranges that it has noted as copied.")
+                .notUndone("The nodes and their notes are deleted in a rollback.");
+    }
+
+    private static StepDraft draftNoNodesCheck(String target) {
+        return StepDraft.of(
+                        ProvisionPhase.PHASE,
+                        "no-" + target,
+                        "Check that no node of " + target + " is in the ring",
+                        new LeaveDatacenter(target),
+                        SafetyPhase.CHECK_DURATION)
+                .withReason("Nodes that an earlier attempt has left in the ring would own ranges without having any data.")
+                .undoneBy(
+                        new LeaveDatacenter(target),
+                        "Nodes on Kubernetes are stopped without leaving the ring. They are removed from it here.");
+    }
+
+    private StepDraft draftReplicationHold(KeyspaceMigration keyspace) {
+        SetReplication originalReplication = new SetReplication(keyspace.name(), keyspace.preparedReplication());
+        return StepDraft.of(
+                        ProvisionPhase.PHASE,
+                        "hold-" + keyspace.name(),
+                        "Keep " + keyspace.name() + " in the old datacenters only",
+                        originalReplication,
+                        rates.schemaChange())
+                .withReason(
+                        "The new operator adds its own datacenter to this keyspace. This step is where a rollback takes"
+                                + " that back, after the nodes were removed from the ring.")
+                .undoneBy(originalReplication, "Cassandra changes no replication while stopped nodes are in the ring.");
+    }
+}

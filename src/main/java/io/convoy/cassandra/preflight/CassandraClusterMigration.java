@@ -1,0 +1,86 @@
+package io.convoy.cassandra.preflight;
+
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import io.convoy.cassandra.ring.Topology;
+import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All datacenter migrations of one Cassandra change plan. The new datacenters join and are then rebuilt one at a time,
+ * in the order of the inventory's target. The datacenters that they replace are removed together.
+ *
+ * @param datacenterMigrations one migration for each new datacenter, each based on the current ring; never empty
+ */
+public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigrations) {
+
+    public CassandraClusterMigration {
+        datacenterMigrations = List.copyOf(datacenterMigrations);
+    }
+
+    /**
+     * Derives the migrations from the cluster's target in the inventory.
+     *
+     * @throws Refusal if this strategy cannot reach the target
+     */
+    public static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observed) {
+        return of(cluster, observed, Optional.empty());
+    }
+
+    /** Derives the migrations from the inventory alone, for a cluster whose state could not be read. */
+    public static CassandraClusterMigration ofUnobserved(Cluster cluster, Optional<String> failureReason) {
+        return of(cluster, Optional.empty(), failureReason);
+    }
+
+    private static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observed, Optional<String> observationFailure) {
+        CassandraCluster cassandra = cluster.match(Optional::of, kafka -> Optional.<CassandraCluster>empty())
+                .orElseThrow(() -> createRefusal(cluster, "/kind", "it is no Cassandra cluster"));
+        List<TargetDatacenter> targetDatacenters =
+                cassandra.target().map(target -> target.datacenters()).orElse(List.of());
+        if (targetDatacenters.isEmpty()) {
+            throw createRefusal(cluster, "/target/datacenters", "its target names no datacenter");
+        }
+        Set<String> replaced = new HashSet<>();
+        targetDatacenters.stream()
+                .flatMap(datacenter -> datacenter.replaces().stream())
+                .filter(datacenter -> !replaced.add(datacenter))
+                .findFirst()
+                .ifPresent(duplicate -> {
+                    throw createRefusal(
+                            cluster,
+                            "/target/datacenters",
+                            "two datacenters of its target replace " + duplicate + "; leave 'replaces' out of one");
+                });
+        return new CassandraClusterMigration(targetDatacenters.stream()
+                .map(datacenter -> new DatacenterMigration(
+                        cassandra,
+                        datacenter,
+                        DatacenterMigration.chooseSourceDatacenter(cassandra, datacenter),
+                        observed,
+                        observationFailure,
+                        Optional.empty()))
+                .toList());
+    }
+
+    private static Refusal createRefusal(Cluster cluster, String pointer, String reason) {
+        return Refusal.invalid(
+                "Cluster " + cluster.name() + " cannot be planned with " + DatacenterMigration.STRATEGY + ": "
+                        + reason,
+                List.of(Problem.at(pointer, reason)));
+    }
+
+    /** Returns the first migration. Callers use it for what all migrations share: the cluster and the current ring. */
+    public DatacenterMigration firstMigration() {
+        return datacenterMigrations.get(0);
+    }
+
+    /** Returns the migrations that end with the removal of an old datacenter. */
+    public List<DatacenterMigration> replacingMigrations() {
+        return datacenterMigrations.stream().filter(DatacenterMigration::replacesSource).toList();
+    }
+}

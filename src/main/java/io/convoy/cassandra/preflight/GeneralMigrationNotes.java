@@ -1,0 +1,49 @@
+package io.convoy.cassandra.preflight;
+
+import io.convoy.plan.model.Finding;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Produces the informational findings that accompany a datacenter migration even if nothing is wrong: inherited
+ * settings, seeds, the remaining superuser and the client quiet period.
+ */
+final class GeneralMigrationNotes {
+
+    private GeneralMigrationNotes() {}
+
+    static List<Finding> collectNotes(DatacenterMigration migration, PlanningPolicy policy) {
+        List<Finding> notes = new ArrayList<>();
+        if (!migration.isOperatorManaged()) {
+            notes.add(PreflightCheck.note(
+                    "settings",
+                    "The new nodes inherit the old ones' settings, except for addresses, paths and the sizes that Cassandra"
+                            + " derives from heap, cores and disks (memtables, caches, compactors).",
+                    "If the old nodes have tuned values there, choose the new ones in target.settings."));
+        }
+        if (migration.replacesSource() && !migration.isOperatorManaged()) {
+            new TargetSettings(migration)
+                    .findReasonAgainstNewSeeds()
+                    .ifPresent(reason -> notes.add(PreflightCheck.note(
+                            "seeds",
+                            reason + ". So the new nodes start with seeds in " + migration.source()
+                                    + " only, which will be removed.",
+                            "When they have joined, add nodes of " + migration.targetName()
+                                    + " to the seeds of every node; the last step waits for that.")));
+        }
+        if (migration.sourceSettings().requiresLogin()) {
+            notes.add(PreflightCheck.note(
+                    "roles",
+                    "The superuser '" + policy.superuser() + "' remains after the run.",
+                    "Drop it when Convoy no longer manages this cluster."));
+        }
+        if (migration.replacesSource() && migration.clientQuietPeriod().isEmpty()) {
+            notes.add(PreflightCheck.note(
+                    "quiet time",
+                    "Convoy lists only the clients that are connected now, and takes a few seconds without a request as the sign that all have"
+                            + " moved. It misses a periodic job that does not run before the old replicas are withdrawn.",
+                    "Set target.clientsQuiet to the period of the slowest job."));
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,95 @@
+package io.convoy.cassandra.reaper;
+
+import io.convoy.base.RunId;
+import io.convoy.cassandra.leases.Lease;
+import io.convoy.cassandra.leases.Leases;
+import io.convoy.cassandra.leases.LeaseRestorer;
+import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.inventory.discovery.CredentialsPolicy;
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.MigrationTarget;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+
+/** Which schedules and repairs of Reaper's Convoy has paused: on record before, and until they go on. They stay paused while the run is idle, because repairs would disturb a half-finished migration. */
+@Singleton
+class ReaperPauseLeases extends LeaseRestorer {
+
+    private static final String LEASE_LOCATION = "reaper";
+
+    private final CassandraConnections connections;
+
+    ReaperPauseLeases(Leases leases, CassandraConnections connections) {
+        super(leases, "the paused repairs");
+        this.connections = connections;
+    }
+
+    /** Connects to the cluster's current Reaper. The result is empty if the inventory names none. */
+    Optional<ReaperClient> connectToSourceReaper(Cluster cluster) {
+        return cluster.access().flatMap(Access::reaper).map(this::connect);
+    }
+
+    /**
+     * Connects to the Reaper that serves the cluster after the migration. This is the target's Reaper if the inventory
+     * names one, which finds the existing schedules in the migrated cluster. Otherwise it is the current Reaper.
+     */
+    Optional<ReaperClient> connectToReaperAfterMigration(Cluster cluster) {
+        return connectToTargetReaper(cluster).or(() -> connectToSourceReaper(cluster));
+    }
+
+    private Optional<ReaperClient> connectToTargetReaper(Cluster cluster) {
+        return cluster.target().flatMap(MigrationTarget::access).flatMap(Access::reaper).map(this::connect);
+    }
+
+    private ReaperClient connect(Access.Reaper reaperAccess) {
+        CredentialsPolicy.fromConfig().findObjection(reaperAccess.host()).ifPresent(problem -> {
+            throw new UnreachableException(problem);
+        });
+        return new ReaperClient(new ReaperHttpClient(reaperAccess.url(), reaperAccess.credentials().map(reference -> connections.logins()
+                .credentials()
+                .resolveLogin(reference))));
+    }
+
+    /** Pauses all active schedules and running repairs of the cluster, and returns their number. */
+    int pauseActiveJobs(Cluster cluster, RunId run, ReaperClient reaper, String reaperClusterName) {
+        List<ReaperClient.ReaperJob> activeJobs = reaper.listActiveJobs(reaperClusterName);
+        leases.acquireLeases(
+                cluster.name(),
+                activeJobs.stream()
+                        .map(job -> new Lease(run, LEASE_LOCATION, job.toString(), "at work"))
+                        .toList());
+        activeJobs.forEach(reaper::pauseJob);
+        return activeJobs.size();
+    }
+
+    /** Resumes only the schedules and repairs that Convoy paused, and returns their number. */
+    int resumePausedJobs(Cluster cluster, ReaperClient reaper) {
+        List<Lease> heldLeases = selectOwnLeases(leases.listLeases(cluster.name()));
+        heldLeases.forEach(lease -> {
+            reaper.resumeJob(ReaperClient.ReaperJob.parse(lease.setting()));
+            leases.releaseLeases(cluster.name(), List.of(lease));
+        });
+        return heldLeases.size();
+    }
+
+    @Override
+    public List<Lease> selectOwnLeases(List<Lease> allLeases) {
+        return allLeases.stream().filter(lease -> lease.location().equals(LEASE_LOCATION)).toList();
+    }
+
+    /**
+     * Resumes the paused jobs. If the run ends after the old Reaper was removed, the target's Reaper has the schedules
+     * and is used instead.
+     */
+    @Override
+    public void restoreSettings(Cluster cluster, List<Lease> heldLeases) {
+        try {
+            connectToSourceReaper(cluster).ifPresent(reaper -> resumePausedJobs(cluster, reaper));
+        } catch (UnreachableException unreachable) {
+            resumePausedJobs(cluster, connectToTargetReaper(cluster).orElseThrow(() -> unreachable));
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.convoy.cassandra.rebuild;
+
+import io.convoy.cassandra.link.NodeRefusedException;
+import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.link.StreamPlan;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.model.TokenRange;
+import io.convoy.cassandra.streams.RebuildCall;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * Runs the rebuild calls of one new node in sequence, because a node can run only one rebuild at a time.
+ *
+ * <p>Before each call it clears the node's rebuild history for the keyspace. If that history is not empty, Cassandra
+ * 5.0 aborts the rebuild and 4.1 skips the ranges.
+ */
+final class NodeRebuildRunner {
+
+    private static final Logger LOG = Logger.getLogger(NodeRebuildRunner.class);
+    private static final Duration LONG_CALL_THRESHOLD = Duration.ofMinutes(1);
+
+    private final StorageService jmx;
+    private final NodeLocalTables views;
+    private final String sourceDatacenter;
+    private final RebuildCallTracker callTracker;
+    private final List<RebuildCall> completedCalls = new ArrayList<>();
+    private Optional<OpenRebuildCall> currentCall = Optional.empty();
+
+    /**
+     * The state of the node's rebuild after one poll.
+     *
+     * @param openCall the call that is in progress
+     * @param completedCalls the calls that succeeded during this poll
+     * @param runningStreams the node's running rebuild streams
+     * @param failure the reason why the last call failed
+     */
+    record NodeRebuildReport(
+            Optional<OpenRebuildCall> openCall, List<RebuildCall> completedCalls, List<StreamPlan> runningStreams, Optional<String> failure) {}
+
+    NodeRebuildRunner(StorageService jmx, NodeLocalTables views, String sourceDatacenter, RebuildCallTracker callTracker) {
+        this.jmx = jmx;
+        this.views = views;
+        this.sourceDatacenter = sourceDatacenter;
+        this.callTracker = callTracker;
+    }
+
+    /**
+     * Checks the open call and starts further calls for as long as they finish within the budget. If the node becomes
+     * unreachable midway, the progress so far is still reported, because unrecorded ranges would be streamed again.
+     *
+     * @param openCall the call that was in progress at the end of the previous poll
+     * @param nextCall supplies the node's next call each time it is invoked
+     * @param now the current time by Convoy's clock
+     * @param budget the maximum duration of this poll
+     */
+    NodeRebuildReport advance(Optional<OpenRebuildCall> openCall, Supplier<Optional<RebuildCall>> nextCall, Instant now, Duration budget) {
+        currentCall = openCall;
+        try {
+            return runCalls(nextCall, now, System.nanoTime() + budget.toNanos());
+        } catch (UnreachableException | NodeRefusedException e) {
+            if (completedCalls.isEmpty() && currentCall.equals(openCall)) {
+                throw e;
+            }
+            return new NodeRebuildReport(currentCall, completedCalls, List.of(), Optional.empty());
+        }
+    }
+
+    private NodeRebuildReport runCalls(Supplier<Optional<RebuildCall>> nextCall, Instant now, long deadline) {
+        boolean failureRechecked = false;
+        while (true) {
+            // This is checked before the node's tables are read, so that a call that has been answered must appear in
+            // them.
+            boolean unanswered = currentCall.map(callTracker::isUnanswered).orElse(false);
+            List<StreamPlan> rebuildStreams =
+                    views.readStreams().stream().filter(StreamPlan::isRebuild).toList();
+            List<StreamPlan> runningStreams =
+                    rebuildStreams.stream().filter(StreamPlan::isRunning).toList();
+            if (currentCall.isEmpty()) {
+                currentCall = runningStreams.isEmpty() && !isPast(deadline)
+                        ? nextCall.get().map(call -> startCall(call, now))
+                        : Optional.empty();
+                if (currentCall.isEmpty()) {
+                    return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
+                }
+                continue;
+            }
+            OpenRebuildCall activeCall = currentCall.get();
+            long receivedBytes = runningStreams.stream()
+                    .mapToLong(stream -> stream.bytes().received())
+                    .sum();
+            RebuildCallStatus status = evaluateCall(activeCall, rebuildStreams, unanswered);
+            switch (status.state()) {
+                case DONE -> {
+                    LOG.debugf("%s has streamed %s", jmx.address(), activeCall.call());
+                    completedCalls.add(activeCall.call());
+                    failureRechecked = false;
+                    currentCall = Optional.empty();
+                    if (Duration.between(activeCall.historyClearedAt(), now).compareTo(LONG_CALL_THRESHOLD) > 0) {
+                        // Return now, so that a long call is stored before the next call deletes the node's own record
+                        // of it.
+                        return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
+                    }
+                }
+                case FAILED -> {
+                    if (!failureRechecked && !callTracker.isUntracked(activeCall)) {
+                        // The node's tables may briefly lag behind its response, so read them once more.
+                        failureRechecked = true;
+                        continue;
+                    }
+                    status.completedPart().ifPresent(completedCalls::add);
+                    return new NodeRebuildReport(Optional.empty(), completedCalls, runningStreams, status.failureCause());
+                }
+                case LOST -> currentCall = Optional.empty();
+                case RUNNING -> {
+                    currentCall = Optional.of(activeCall.withProgress(
+                            receivedBytes, () -> views.isBuildingIndexes(activeCall.call().keyspace()), now));
+                    if (isPast(deadline) || !callTracker.awaitAnswer(activeCall, deadline)) {
+                        return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
+                    }
+                }
+            }
+        }
+    }
+
+    private RebuildCallStatus evaluateCall(OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, boolean unanswered) {
+        RebuildCallStatus status = RebuildCallStatus.evaluate(
+                openCall, rebuildStreams, () -> views.readAvailableRanges(openCall.call().keyspace()), unanswered);
+        if (status.state() != RebuildCallStatus.State.LOST) {
+            return status;
+        }
+        return callTracker.findFailureReason(openCall).map(RebuildCallStatus::failed).orElse(status);
+    }
+
+    private OpenRebuildCall startCall(RebuildCall call, Instant now) {
+        views.deleteAvailableRanges(call.keyspace());
+        Set<TokenRange> remainingRanges = views.readAvailableRanges(call.keyspace());
+        if (!remainingRanges.isEmpty()) {
+            throw new UnreachableException(jmx.address() + " still lists " + remainingRanges.size() + " ranges of "
+                    + call.keyspace() + " after they were deleted");
+        }
+        OpenRebuildCall openCall = new OpenRebuildCall(call, views.readClock(), 0, now);
+        LOG.debugf("%s starts to stream %s", jmx.address(), call);
+        callTracker.recordStart(
+                openCall,
+                jmx.startRebuild(sourceDatacenter, call.keyspace(), call.ranges(), String.join(",", call.sources())));
+        return openCall;
+    }
+
+    private static boolean isPast(long deadline) {
+        return System.nanoTime() - deadline >= 0;
+    }
+}

@@ -1,0 +1,97 @@
+package io.convoy.cassandra.rebuild;
+
+import io.convoy.cassandra.link.StreamPlan;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.model.TokenRange;
+import io.convoy.cassandra.streams.RebuildCall;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The status of one rebuild call, derived from the node's streams and recorded ranges without any I/O.
+ *
+ * <p>Neither an error-free response nor recorded ranges alone prove completion: Cassandra answers "OK" even if it
+ * streamed nothing, and it keeps ranges from older rebuilds and other sources. A call is done only if exactly one
+ * stream began after the rebuild history was cleared, that stream succeeded with exactly the call's sources, and all of
+ * the call's ranges are recorded.
+ *
+ * @param failureCause the reason why the call failed
+ * @param completedPart the part of a failed call whose stream sessions succeeded
+ */
+record RebuildCallStatus(State state, Optional<String> failureCause, Optional<RebuildCall> completedPart) {
+
+    /** The states of a rebuild call. */
+    enum State {
+        RUNNING,
+        DONE,
+        FAILED,
+        /** The node has no record of the call: it never arrived, or the node restarted. Repeating it is safe. */
+        LOST
+    }
+
+    private static RebuildCallStatus of(State state) {
+        return new RebuildCallStatus(state, Optional.empty(), Optional.empty());
+    }
+
+    static RebuildCallStatus failed(String reason) {
+        return new RebuildCallStatus(State.FAILED, Optional.of(reason), Optional.empty());
+    }
+
+    /**
+     * Determines the status of a call from what its node reports.
+     *
+     * @param rebuildStreams the node's rebuild streams, both running and ended
+     * @param recordedRanges the ranges of the keyspace that the node lists as streamed
+     * @param unanswered whether the node has not yet responded to the call
+     */
+    static RebuildCallStatus evaluate(
+            OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, Supplier<Set<TokenRange>> recordedRanges, boolean unanswered) {
+        if (rebuildStreams.stream().anyMatch(StreamPlan::isRunning)) {
+            return of(State.RUNNING);
+        }
+        List<StreamPlan> newStreams = rebuildStreams.stream()
+                .filter(stream -> !stream.startedAt().isBefore(openCall.historyClearedAt()))
+                .toList();
+        Optional<StreamPlan> ownStream = newStreams.size() == 1 ? newStreams.stream().findFirst() : Optional.empty();
+        if (ownStream.filter(stream -> hasSucceeded(stream, openCall.call())).isPresent()
+                && recordedRanges.get().containsAll(openCall.call().ranges())) {
+            return of(State.DONE);
+        }
+        if (unanswered) {
+            return of(State.RUNNING);
+        }
+        return ownStream.filter(stream -> hasFailed(stream, openCall.call()))
+                .map(stream -> new RebuildCallStatus(
+                        State.FAILED,
+                        Optional.of(UnreachableException.truncateMessage(extractFailureReason(stream))),
+                        Optional.of(openCall.call().restrictTo(recordedRanges.get()))
+                                .filter(completedCall -> !completedCall.bySource().isEmpty())))
+                .orElseGet(() -> of(State.LOST));
+    }
+
+    private static boolean hasSucceeded(StreamPlan stream, RebuildCall call) {
+        return stream.status() == StreamPlan.Status.SUCCESS && new HashSet<>(stream.peers()).equals(call.sources());
+    }
+
+    /**
+     * Returns whether the stream is the call's failed stream. Its peers may be a subset of the call's sources, because
+     * unreachable sources are not listed as peers.
+     */
+    private static boolean hasFailed(StreamPlan stream, RebuildCall call) {
+        return stream.status() == StreamPlan.Status.FAILURE && call.sources().containsAll(stream.peers());
+    }
+
+    /** Extracts the line that gives the reason from the stack trace that Cassandra reports for a failed stream. */
+    private static String extractFailureReason(StreamPlan failedStream) {
+        String stackTrace = failedStream.failureCause().orElse("Stream failed");
+        return stackTrace.lines()
+                .filter(line -> line.contains("dropped during streaming") || line.startsWith("Caused by: "))
+                .reduce((first, last) -> last)
+                .or(() -> stackTrace.lines().findFirst())
+                .orElse(stackTrace)
+                .strip();
+    }
+}

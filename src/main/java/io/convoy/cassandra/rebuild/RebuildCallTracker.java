@@ -1,0 +1,84 @@
+package io.convoy.cassandra.rebuild;
+
+import io.convoy.cassandra.link.UnreachableException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Tracks the rebuild calls that this process has started and the nodes' responses. It is empty after Convoy restarts;
+ * the status of a call then comes only from the node's system tables.
+ */
+final class RebuildCallTracker {
+
+    private final Map<String, TrackedCall> latestCallByNode = new ConcurrentHashMap<>();
+
+    private record TrackedCall(OpenRebuildCall call, Future<Optional<String>> answer) {
+
+        boolean isFor(OpenRebuildCall openCall) {
+            return call.call().equals(openCall.call()) && call.historyClearedAt().equals(openCall.historyClearedAt());
+        }
+    }
+
+    void recordStart(OpenRebuildCall call, Future<Optional<String>> answer) {
+        latestCallByNode.put(call.call().target(), new TrackedCall(call, answer));
+    }
+
+    boolean isUnanswered(OpenRebuildCall openCall) {
+        return findTrackedCall(openCall).map(tracked -> !tracked.answer().isDone()).orElse(false);
+    }
+
+    /** Returns whether the call is unknown here, which means that another process started it. */
+    boolean isUntracked(OpenRebuildCall openCall) {
+        return findTrackedCall(openCall).isEmpty();
+    }
+
+    /**
+     * Returns the reason why the node did not complete a call that it has responded to. The result is empty if there is
+     * no response.
+     */
+    Optional<String> findFailureReason(OpenRebuildCall openCall) {
+        return findTrackedCall(openCall).filter(tracked -> tracked.answer().isDone()).map(RebuildCallTracker::readFailureReason);
+    }
+
+    /**
+     * Waits for the node's response until the deadline. Returns false if none arrives in time or if no response is
+     * pending.
+     */
+    boolean awaitAnswer(OpenRebuildCall openCall, long deadlineNanos) {
+        Optional<TrackedCall> tracked = findTrackedCall(openCall);
+        if (tracked.isEmpty() || tracked.get().answer().isDone()) {
+            return false;
+        }
+        try {
+            tracked.get().answer().get(Math.max(1, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private Optional<TrackedCall> findTrackedCall(OpenRebuildCall openCall) {
+        return Optional.ofNullable(latestCallByNode.get(openCall.call().target())).filter(tracked -> tracked.isFor(openCall));
+    }
+
+    private static String readFailureReason(TrackedCall tracked) {
+        try {
+            return tracked.answer().get().orElse("it reported success without streaming the ranges");
+        } catch (ExecutionException e) {
+            return UnreachableException.rootCauseMessage(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "interrupted";
+        }
+    }
+}

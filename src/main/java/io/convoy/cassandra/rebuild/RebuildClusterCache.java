@@ -1,0 +1,121 @@
+package io.convoy.cassandra.rebuild;
+
+import io.convoy.cassandra.link.ClusterConnections;
+import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.model.OwnedRange;
+import io.convoy.cassandra.ring.Ring;
+import io.convoy.cassandra.streams.ReplicaRing;
+import io.convoy.cassandra.streams.RebuildNodes;
+import io.convoy.cassandra.streams.DefaultSourceAssignment;
+import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
+import io.convoy.plan.model.Replication;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import javax.management.ObjectName;
+
+/**
+ * Caches what the polls of one cluster's rebuild would otherwise read each time: the ring members for a few seconds,
+ * the keyspace sizes, and the source assignments for as long as the ring is unchanged.
+ *
+ * <p>It also holds the calls and backlogs of the cluster's nodes. These are kept per cluster, because nodes of
+ * different clusters may have the same addresses.
+ */
+final class RebuildClusterCache {
+
+    private static final long RING_TTL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final Map<Replication, CachedAssignment> assignmentsByReplication = new HashMap<>();
+    private final Map<String, Long> keyspaceSizes = new HashMap<>();
+    private final RebuildCallTracker callTracker = new RebuildCallTracker();
+    private final NodeBacklogMonitor backlogMonitor = new NodeBacklogMonitor();
+    private Optional<CachedRing> cachedRing = Optional.empty();
+
+    private record CachedRing(Ring ring, long readAtNanos) {}
+
+    private record CachedAssignment(List<OwnedRange> ownedRanges, DefaultSourceAssignment assignment) {}
+
+    RebuildCallTracker callTracker() {
+        return callTracker;
+    }
+
+    NodeBacklogMonitor backlogMonitor() {
+        return backlogMonitor;
+    }
+
+    /** Returns the ring as any one node lists it. The result may be up to ten seconds old. */
+    synchronized Ring getRing(ClusterConnections clusterConnections) {
+        Optional<CachedRing> freshRing = cachedRing.filter(cached -> System.nanoTime() - cached.readAtNanos() < RING_TTL_NANOS);
+        if (freshRing.isPresent()) {
+            return freshRing.get().ring();
+        }
+        Ring ring = Ring.of(clusterConnections);
+        cachedRing = Optional.of(new CachedRing(ring, System.nanoTime()));
+        return ring;
+    }
+
+    /** Discards the cached ring, so that the next poll reads it again. */
+    synchronized void invalidateRing() {
+        cachedRing = Optional.empty();
+    }
+
+    /**
+     * Returns the size of a keyspace on a node, as read by the first call. The sizes only serve to weigh keyspaces
+     * against each other.
+     */
+    synchronized long getKeyspaceBytes(String keyspace, ClusterConnections clusterConnections, String node) {
+        return keyspaceSizes.computeIfAbsent(keyspace, ignored -> {
+            ObjectName metric = StorageService.toObjectName(
+                    "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
+            return ((Number) clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(metric, "Value"))).longValue();
+        });
+    }
+
+    /**
+     * Returns the default source assignment that all keyspaces with this replication share.
+     *
+     * @param ranges the token ranges and their replicas, as a node lists them
+     */
+    synchronized DefaultSourceAssignment getDefaultAssignment(
+            RebuildDatacenter step, Replication replication, List<OwnedRange> ranges, RebuildNodes nodes) {
+        CachedAssignment cached = assignmentsByReplication.get(replication);
+        // The comparison is usually cheap, because both lists are the same instance.
+        if (cached != null && cached.ownedRanges().equals(ranges) && cached.assignment().matchesNodes(nodes)) {
+            return cached.assignment();
+        }
+        requireKnownReplicas(ranges, nodes);
+        DefaultSourceAssignment assignment = new DefaultSourceAssignment(
+                new ReplicaRing(replication.replicasIn(step.source()), replication.replicasIn(step.datacenter()), filterTargetRanges(ranges, nodes)),
+                nodes);
+        assignmentsByReplication.put(replication, new CachedAssignment(ranges, assignment));
+        return assignment;
+    }
+
+    /**
+     * Throws if a range lists a replica that is not in the ring. This can happen because nodes learn of a ring change
+     * at different times and ranges are cached for a minute. A node that is listed under an outdated address would
+     * appear to own no ranges and thus to be fully rebuilt.
+     */
+    private static void requireKnownReplicas(List<OwnedRange> ranges, RebuildNodes nodes) {
+        Set<String> unknownReplicas = ranges.stream()
+                .flatMap(ownedRange -> ownedRange.replicas().stream())
+                .filter(replica -> !nodes.racks().containsKey(replica))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!unknownReplicas.isEmpty()) {
+            throw new UnreachableException("Ranges still belong to " + String.join(", ", unknownReplicas)
+                    + ", which system.peers_v2 does not list: not every node knows yet that the ring has changed");
+        }
+    }
+
+    private static List<OwnedRange> filterTargetRanges(List<OwnedRange> ranges, RebuildNodes nodes) {
+        return ranges.stream()
+                .filter(ownedRange -> ownedRange.replicas().stream().anyMatch(nodes.targets()::contains))
+                .toList();
+    }
+}

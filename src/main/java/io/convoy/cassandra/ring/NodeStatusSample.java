@@ -1,0 +1,80 @@
+package io.convoy.cassandra.ring;
+
+import io.convoy.cassandra.link.ClusterConnections;
+import io.convoy.cassandra.link.NodeRefusedException;
+import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.link.StreamPlan;
+import io.convoy.cassandra.link.UnreachableException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.management.ObjectName;
+
+/**
+ * The status that one node reports about itself at one moment.
+ *
+ * @param mode Cassandra's OperationMode; empty if JMX does not answer
+ * @param streams the running streams, both incoming and outgoing
+ * @param streamsFailure the reason why the streams could not be read
+ * @param nodesInTransition the addresses of the nodes that this node sees joining, leaving or moving
+ * @param jmxFailure the reason why JMX does not answer; empty if it does
+ */
+public record NodeStatusSample(
+        String mode,
+        String schemaVersion,
+        List<StreamPlan> streams,
+        Optional<String> streamsFailure,
+        Set<String> nodesInTransition,
+        String jmxFailure) {
+
+    private static final ObjectName STREAM_MANAGER = StorageService.toObjectName("org.apache.cassandra.net:type=StreamManager");
+
+    public NodeStatusSample {
+        streams = List.copyOf(streams);
+        nodesInTransition = Set.copyOf(nodesInTransition);
+    }
+
+    public static NodeStatusSample unreachable(String reason) {
+        return new NodeStatusSample("", "", List.of(), Optional.empty(), Set.of(), reason);
+    }
+
+    public static NodeStatusSample read(String address, ClusterConnections clusterConnections) {
+        StorageService jmx = clusterConnections.storageService(address);
+        String mode = jmx.operationMode();
+        List<StreamPlan> streams = List.of();
+        Optional<String> failure = Optional.empty();
+        try {
+            streams = new NodeLocalTables(clusterConnections.cqlNode(address))
+                    .readStreams().stream().filter(StreamPlan::isRunning).toList();
+        } catch (UnreachableException e) {
+            // This includes a new node that refuses logins because its datacenter has no replica of system_auth yet.
+            failure = Optional.of(String.valueOf(e.getMessage()));
+        } catch (NodeRefusedException e) {
+            // Cassandra versions before 4.1 do not have the streaming view.
+            failure = isIdleByJmx(address, clusterConnections) ? Optional.empty() : Optional.of(e.nodeMessage());
+        }
+        return new NodeStatusSample(mode, jmx.schemaVersion(), streams, failure, jmx.listNodesInTransition(), "");
+    }
+
+    public boolean isUnreachable() {
+        return mode.isEmpty();
+    }
+
+    /**
+     * Returns whether the JMX connection was refused, which means that the machine is up but no process is listening.
+     */
+    public boolean isConnectionRefused() {
+        return isUnreachable() && jmxFailure.contains("refused");
+    }
+
+    private static boolean isIdleByJmx(String address, ClusterConnections clusterConnections) {
+        try {
+            return clusterConnections.jmxNode(address)
+                    .call(beans -> beans.getAttribute(STREAM_MANAGER, "CurrentStreams") instanceof Set<?> streams
+                            && streams.isEmpty());
+        } catch (UnreachableException | NodeRefusedException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.convoy.cassandra.rows;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges the rows of two datacenters into pairs with the same key.
+ *
+ * <p>The order of partitions can be computed here, but the order of rows within a partition depends on the column types
+ * and is known only to Cassandra. Both sides use the same order, however. Once a row matches, any earlier unmatched row
+ * on one side must be missing on the other.
+ */
+final class RowMergeIterator implements Iterator<RowPair> {
+
+    /**
+     * The maximum number of rows that wait for a counterpart. Older rows are emitted as unmatched, and the later
+     * recheck corrects any false alarm.
+     */
+    private static final int MAX_UNMATCHED_ROWS = 200;
+
+    private final TableRowLayout shape;
+    private final RowCursor left;
+    private final RowCursor right;
+    private final Deque<RowPair> readyPairs = new ArrayDeque<>();
+    private Optional<PartitionKey> resumedPartition;
+    private @Nullable RowValues currentPartition;
+
+    /** The remaining rows of one datacenter, and the rows already taken that have no counterpart yet. */
+    private final class RowCursor {
+
+        private final Iterator<RowValues> rows;
+        private final List<RowValues> unmatchedRows = new ArrayList<>();
+        private @Nullable RowValues next;
+
+        RowCursor(Iterator<RowValues> rows) {
+            this.rows = rows;
+            this.next = rows.hasNext() ? rows.next() : null;
+        }
+
+        boolean isInPartition(RowValues partitionRow) {
+            return next != null && shape.isSamePartition(next, partitionRow);
+        }
+
+        RowValues takeNext() {
+            RowValues row = next;
+            if (row == null) {
+                throw new NoSuchElementException();
+            }
+            next = rows.hasNext() ? rows.next() : null;
+            return row;
+        }
+
+        int indexOf(RowValues row) {
+            for (int i = 0; i < unmatchedRows.size(); i++) {
+                if (shape.hasSameClustering(unmatchedRows.get(i), row)) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+    }
+
+    /**
+     * Creates the merge.
+     *
+     * @param resumedPartition the partition in the middle of which the rows start; its static columns have already been
+     *     emitted
+     */
+    RowMergeIterator(TableRowLayout shape, Iterator<RowValues> left, Iterator<RowValues> right, Optional<PartitionKey> resumedPartition) {
+        this.shape = shape;
+        this.resumedPartition = resumedPartition;
+        this.left = new RowCursor(left);
+        this.right = new RowCursor(right);
+    }
+
+    @Override
+    public boolean hasNext() {
+        while (readyPairs.isEmpty() && (currentPartition != null || left.next != null || right.next != null)) {
+            advanceMerge();
+        }
+        return !readyPairs.isEmpty();
+    }
+
+    @Override
+    public RowPair next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
+        return readyPairs.remove();
+    }
+
+    private void advanceMerge() {
+        RowValues partitionRow = currentPartition;
+        if (partitionRow == null) {
+            startPartition();
+        } else if (areNextRowsMatching(partitionRow)) {
+            readyPairs.add(matchedPair(left.takeNext(), right.takeNext()));
+        } else if (!left.isInPartition(partitionRow) && !right.isInPartition(partitionRow)) {
+            left.unmatchedRows.forEach(row -> emitUnmatched(left, row, false));
+            right.unmatchedRows.forEach(row -> emitUnmatched(right, row, false));
+            left.unmatchedRows.clear();
+            right.unmatchedRows.clear();
+            currentPartition = null;
+        } else {
+            matchNextRow(left, right, partitionRow);
+            matchNextRow(right, left, partitionRow);
+        }
+    }
+
+    /** Returns whether the next rows of both sides have the same key, which is true for nearly every row. */
+    private boolean areNextRowsMatching(RowValues partitionRow) {
+        RowValues leftRow = left.next;
+        RowValues rightRow = right.next;
+        return leftRow != null
+                && rightRow != null
+                && left.unmatchedRows.isEmpty()
+                && right.unmatchedRows.isEmpty()
+                && shape.hasSameClustering(leftRow, rightRow)
+                && left.isInPartition(partitionRow)
+                && right.isInPartition(partitionRow);
+    }
+
+    private void startPartition() {
+        RowValues leftRow = left.next;
+        RowValues rightRow = right.next;
+        RowValues first = leftRow != null && (rightRow == null || shape.comparePartitions(leftRow, rightRow) <= 0) ? leftRow : rightRow;
+        currentPartition = first;
+        if (first != null && shape.hasStaticColumns()) {
+            if (!resumedPartition.equals(Optional.of(shape.partitionKeyOf(first)))) {
+                readyPairs.add(new RowPair(left.isInPartition(first) ? leftRow : null, right.isInPartition(first) ? rightRow : null, true, true));
+            }
+            resumedPartition = Optional.empty();
+            skipStaticOnlyRow(left, first);
+            skipStaticOnlyRow(right, first);
+        }
+    }
+
+    /** Skips the placeholder row of a partition that has static columns but no rows. */
+    private void skipStaticOnlyRow(RowCursor side, RowValues partitionRow) {
+        if (side.next != null && side.isInPartition(partitionRow) && shape.isStaticOnly(side.next)) {
+            side.takeNext();
+        }
+    }
+
+    private void matchNextRow(RowCursor side, RowCursor otherSide, RowValues partitionRow) {
+        if (!side.isInPartition(partitionRow)) {
+            return;
+        }
+        RowValues row = side.takeNext();
+        int matchIndex = otherSide.indexOf(row);
+        if (matchIndex >= 0) {
+            side.unmatchedRows.forEach(unmatched -> emitUnmatched(side, unmatched, false));
+            side.unmatchedRows.clear();
+            List<RowValues> rowsUpToMatch = otherSide.unmatchedRows.subList(0, matchIndex + 1);
+            rowsUpToMatch.subList(0, matchIndex).forEach(unmatched -> emitUnmatched(otherSide, unmatched, false));
+            RowValues counterpart = rowsUpToMatch.get(matchIndex);
+            readyPairs.add(side == left ? matchedPair(row, counterpart) : matchedPair(counterpart, row));
+            rowsUpToMatch.clear();
+        } else if (otherSide.unmatchedRows.isEmpty() && !otherSide.isInPartition(partitionRow)) {
+            // Unmatched rows precede this one and must be emitted first, because a resumed scan would not return to
+            // them.
+            side.unmatchedRows.forEach(unmatched -> emitUnmatched(side, unmatched, false));
+            side.unmatchedRows.clear();
+            emitUnmatched(side, row, true);
+        } else {
+            side.unmatchedRows.add(row);
+            if (side.unmatchedRows.size() > MAX_UNMATCHED_ROWS) {
+                emitUnmatched(side, side.unmatchedRows.remove(0), false);
+            }
+        }
+    }
+
+    private static RowPair matchedPair(RowValues leftRow, RowValues rightRow) {
+        return new RowPair(leftRow, rightRow, false, true);
+    }
+
+    private void emitUnmatched(RowCursor side, RowValues row, boolean resumable) {
+        readyPairs.add(side == left ? new RowPair(row, null, false, resumable) : new RowPair(null, row, false, resumable));
+    }
+}

@@ -1,0 +1,127 @@
+package io.convoy.cassandra.rows;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The progress of the row comparison in one token subrange.
+ *
+ * @param token the token of the partition being compared
+ * @param last the row after which the scan resumes; empty at the start
+ * @param rows the number of rows read
+ * @param ended whether the scan has reached the end of the subrange
+ * @param failures the number of consecutive failed reads
+ * @param lastFailure the reason for the latest failed read
+ * @param suspects the rows that differed when they were last read
+ */
+public record SubrangeProgress(
+        long token,
+        Optional<RowKey> last,
+        long rows,
+        boolean ended,
+        int failures,@JsonProperty("trouble") 
+        String lastFailure,
+        Map<RowKey, SuspectRow> suspects) {
+
+    /** The number of suspect rows at which the scan pauses until they are resolved. */
+    static final int MAX_SUSPECTS = 50;
+
+    /**
+     * The limit on all suspect rows. Constantly changing rows do not count towards {@link #MAX_SUSPECTS}, but every
+     * poll must read them again.
+     */
+    static final int MAX_CHANGING_ROWS = 500;
+
+    private static final int MAX_FAILURES = 8;
+
+    public SubrangeProgress {
+        suspects = Collections.unmodifiableMap(new TreeMap<>(suspects));
+    }
+
+    public static SubrangeProgress notStarted() {
+        return new SubrangeProgress(Long.MIN_VALUE, Optional.empty(), 0, false, 0, "", Map.of());
+    }
+
+    SubrangeProgress withSuspects(Map<RowKey, SuspectRow> newSuspects) {
+        return new SubrangeProgress(token, last, rows, ended, failures, lastFailure, newSuspects);
+    }
+
+    /** Returns this progress with one more failed read. */
+    public SubrangeProgress withFailure(String reason) {
+        return new SubrangeProgress(token, last, rows, ended, failures + 1, reason, suspects);
+    }
+
+    /** Resets the failure count, after a successful read or before the step is retried. */
+    public SubrangeProgress withoutFailures() {
+        return new SubrangeProgress(token, last, rows, ended, 0, "", suspects);
+    }
+
+    boolean isFull() {
+        return remainingSuspectCapacity() <= 0;
+    }
+
+    /** Returns how many more suspect rows the scan may add. */
+    int remainingSuspectCapacity() {
+        int changingRows =
+                (int) suspects.values().stream().filter(SuspectRow::isConstantlyChanging).count();
+        return Math.min(MAX_SUSPECTS - suspects.size() + changingRows, MAX_CHANGING_ROWS - suspects.size());
+    }
+
+    public boolean isEqual() {
+        return ended && suspects.isEmpty();
+    }
+
+    public boolean isUnreadable() {
+        return failures >= MAX_FAILURES;
+    }
+
+    /**
+     * Returns whether further polls can learn nothing new, unless an operator repairs the rows or the clients stop
+     * writing to them.
+     */
+    public boolean isAtRest() {
+        boolean allSuspectsClassified = suspects.values().stream().allMatch(suspect -> suspect.isDifferent() || suspect.isConstantlyChanging());
+        return isUnreadable() || (allSuspectsClassified && (ended || isFull()));
+    }
+
+    /** Returns whether the scan of the subrange has not started. */
+    public boolean isUntouched() {
+        return equals(notStarted());
+    }
+
+    /** Returns the tokens of the partitions that have confirmed differences. */
+    public Stream<Long> differentTokens() {
+        return suspects.values().stream()
+                .filter(SuspectRow::isDifferent)
+                .map(SuspectRow::token)
+                .distinct();
+    }
+
+    /** Returns the keys of the rows that are confirmed to differ, independently of ongoing writes. */
+    public List<String> differingKeys() {
+        return describeKeys(true);
+    }
+
+    /** Returns the keys of the rows that change too often to determine whether they differ. */
+    public List<String> constantlyChangingKeys() {
+        return describeKeys(false);
+    }
+
+    private List<String> describeKeys(boolean differing) {
+        return suspects.entrySet().stream()
+                .filter(row -> differing
+                        ? row.getValue().isDifferent()
+                        : row.getValue().isConstantlyChanging())
+                .map(row -> "0x" + row.getKey() + " (" + row.getValue().columnName() + ")")
+                .toList();
+    }
+
+    public double fractionDone(TokenSubrange subrange) {
+        return ended ? 1 : last.isEmpty() ? 0 : subrange.fractionBefore(token);
+    }
+}

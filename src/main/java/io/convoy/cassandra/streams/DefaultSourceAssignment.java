@@ -1,0 +1,118 @@
+package io.convoy.cassandra.streams;
+
+import io.convoy.base.Digest;
+import io.convoy.cassandra.model.OwnedRange;
+import io.convoy.cassandra.model.TokenRange;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The source from which each new node reads each range while every source is up. All keyspaces with the same
+ * replication share one assignment.
+ *
+ * <p>Computing it takes time proportional to the size of the ring, so it is done once for each ring. The stored
+ * progress of a rebuild refers to these reads by index.
+ */
+public final class DefaultSourceAssignment {
+
+    private final ReplicaRing ring;
+    private final RebuildNodes rebuildNodes;
+    private final SourceSelectionCache selectionCache;
+    private final Map<TokenRange, Integer> indexByRange = new HashMap<>();
+    private final Map<String, DefaultNodeReads> readsByTarget = new HashMap<>();
+    private final Map<String, RangeReadSet> fullReadSets = new ConcurrentHashMap<>();
+    private final BitSet unreadableRanges = new BitSet();
+    private final double[] shares;
+    private final String fingerprint;
+
+    public DefaultSourceAssignment(ReplicaRing ring, RebuildNodes rebuildNodes) {
+        this(ring, rebuildNodes, new SourceSelectionCache());
+    }
+
+    /**
+     * Creates the assignment with an existing cache.
+     *
+     * @param selectionCache a cache that was used only for rings with the same replication factors
+     */
+    DefaultSourceAssignment(ReplicaRing ring, RebuildNodes rebuildNodes, SourceSelectionCache selectionCache) {
+        this.selectionCache = selectionCache;
+        this.ring = ring;
+        this.rebuildNodes = rebuildNodes;
+        this.shares = RangeShares.computeShares(ring.ranges());
+        rebuildNodes.targets().forEach(target -> readsByTarget.put(target, new DefaultNodeReads()));
+        StringBuilder fingerprintInput = new StringBuilder();
+        for (int range = 0; range < ring.ranges().size(); range++) {
+            assignRange(range, fingerprintInput);
+        }
+        this.fingerprint = Digest.of(fingerprintInput.toString()).brief();
+    }
+
+    private void assignRange(int range, StringBuilder fingerprintInput) {
+        OwnedRange ownedRange = ring.ranges().get(range);
+        indexByRange.put(ownedRange.range(), range);
+        QuorumCover cover = ring.createQuorumCover(ownedRange, rebuildNodes);
+        Optional<BitSet> chosenReads = selectionCache.selectReads(cover, rebuildNodes.racks(), rebuildNodes.sources(), new BitSet());
+        fingerprintInput.append(ownedRange.range()).append(ownedRange.replicas()).append(chosenReads);
+        if (chosenReads.isEmpty()) {
+            unreadableRanges.set(range);
+            return;
+        }
+        int sourceCount = cover.sources().size();
+        chosenReads.get().stream().forEach(read -> readsOf(cover.targets().get(read / sourceCount))
+                .addRead(range, cover.sources().get(read % sourceCount), shares[range]));
+    }
+
+    public boolean matchesNodes(RebuildNodes currentNodes) {
+        return rebuildNodes.equals(currentNodes);
+    }
+
+    /** Returns a digest of the assignment. It changes whenever any index would refer to a different read. */
+    String fingerprint() {
+        return fingerprint;
+    }
+
+    public List<OwnedRange> ranges() {
+        return ring.ranges();
+    }
+
+    ReplicaRing ring() {
+        return ring;
+    }
+
+    RebuildNodes rebuildNodes() {
+        return rebuildNodes;
+    }
+
+    DefaultNodeReads readsOf(String target) {
+        return readsByTarget.getOrDefault(target, DefaultNodeReads.NONE);
+    }
+
+    /** Returns the set of all default reads of this node. The caller must not modify it. */
+    RangeReadSet fullReadSetOf(String target) {
+        return fullReadSets.computeIfAbsent(target, ignored -> RangeReadSet.ofAllDefaults(readsOf(target)));
+    }
+
+    /** Returns the ranges that have too few source replicas even when all sources are up. */
+    BitSet unreadableRanges() {
+        return unreadableRanges;
+    }
+
+    /** Returns the index of a range in the ring, or -1 if there is no such range. */
+    int indexOf(TokenRange range) {
+        return indexByRange.getOrDefault(range, -1);
+    }
+
+    /** Returns the fraction of a keyspace's rows that lies in this range. */
+    double shareOf(int range) {
+        return shares[range];
+    }
+
+    Optional<BitSet> selectReads(QuorumCover cover, Set<String> liveSources, BitSet completedReads) {
+        return selectionCache.selectReads(cover, rebuildNodes.racks(), liveSources, completedReads);
+    }
+}

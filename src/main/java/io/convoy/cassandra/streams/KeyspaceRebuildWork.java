@@ -1,0 +1,114 @@
+package io.convoy.cassandra.streams;
+
+import io.convoy.cassandra.model.OwnedRange;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The remaining work for one keyspace: the default reads that have not been completed. A read is one range streamed
+ * from one source.
+ *
+ * <p>A range's sources are chosen again only if one of its default sources is down, or if a substitute source was used
+ * for it earlier.
+ */
+final class KeyspaceRebuildWork {
+
+    private final KeyspaceToRebuild keyspaceToRebuild;
+    private final Set<String> liveSources;
+    private final Map<String, RangeReadSet> completedByTarget;
+    private final Map<String, RangeReadSet> remainingByTarget = new HashMap<>();
+    private final List<RebuildPlan.UncoveredRange> uncoveredRanges = new ArrayList<>();
+
+    KeyspaceRebuildWork(KeyspaceToRebuild keyspaceToRebuild, StreamedRanges ledger, Set<String> liveSources) {
+        this.keyspaceToRebuild = keyspaceToRebuild;
+        this.liveSources = liveSources;
+        this.completedByTarget = ledger.readsByTarget(keyspaceToRebuild.keyspace());
+        Set<String> downSources = new HashSet<>(keyspaceToRebuild.defaultAssignment().rebuildNodes().sources());
+        downSources.removeAll(liveSources);
+        BitSet rangesToReassign = (BitSet) keyspaceToRebuild.defaultAssignment().unreadableRanges().clone();
+        for (String target : keyspaceToRebuild.defaultAssignment().rebuildNodes().targets()) {
+            RangeReadSet remaining = remainingDefaultReads(target);
+            remainingByTarget.put(target, remaining);
+            completedReads(target).ifPresent(completed -> rangesToReassign.or(completed.substituteRanges()));
+            if (!downSources.isEmpty()) {
+                rangesToReassign.or(remaining.defaultRangesFrom(downSources));
+            }
+        }
+        if (!rangesToReassign.isEmpty()) {
+            remainingByTarget.replaceAll((target, reads) -> reads.copy());
+            rangesToReassign.stream().forEach(this::reassignRange);
+        }
+    }
+
+    private RangeReadSet remainingDefaultReads(String target) {
+        RangeReadSet defaultReads = keyspaceToRebuild.defaultAssignment().fullReadSetOf(target);
+        return completedReads(target).map(defaultReads::without).orElse(defaultReads);
+    }
+
+    private void reassignRange(int range) {
+        OwnedRange ownedRange = keyspaceToRebuild.defaultAssignment().ranges().get(range);
+        QuorumCover cover = keyspaceToRebuild.defaultAssignment().ring().createQuorumCover(ownedRange, keyspaceToRebuild.defaultAssignment().rebuildNodes());
+        int sourceCount = cover.sources().size();
+        BitSet completed = new BitSet();
+        for (int read = 0; read < sourceCount * cover.targets().size(); read++) {
+            String source = cover.sources().get(read % sourceCount);
+            completed.set(
+                    read,
+                    completedReads(cover.targets().get(read / sourceCount))
+                            .filter(reads -> reads.containsRead(range, source))
+                            .isPresent());
+        }
+        cover.targets().forEach(target -> remainingReads(target).clearRange(range));
+        Optional<BitSet> chosenReads = keyspaceToRebuild.defaultAssignment().selectReads(cover, liveSources, completed);
+        if (chosenReads.isEmpty()) {
+            uncoveredRanges.add(new RebuildPlan.UncoveredRange(keyspaceToRebuild.keyspace(), ownedRange.range(), listDownSources(cover)));
+            return;
+        }
+        BitSet missingReads = (BitSet) chosenReads.get().clone();
+        missingReads.andNot(completed);
+        missingReads.stream().forEach(read -> remainingReads(cover.targets().get(read / sourceCount))
+                .addRead(range, cover.sources().get(read % sourceCount)));
+    }
+
+    private List<String> listDownSources(QuorumCover cover) {
+        return cover.sources().stream()
+                .filter(source -> !liveSources.contains(source))
+                .sorted()
+                .toList();
+    }
+
+    KeyspaceToRebuild keyspaceToRebuild() {
+        return keyspaceToRebuild;
+    }
+
+    /** Returns the reads that a new node still has to make. The caller must not modify the result. */
+    RangeReadSet remainingReads(String target) {
+        return remainingByTarget.computeIfAbsent(target, keyspaceToRebuild.defaultAssignment()::fullReadSetOf);
+    }
+
+    List<String> incompleteTargets() {
+        return remainingByTarget.entrySet().stream()
+                .filter(target -> !target.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    Optional<RangeReadSet> completedReads(String target) {
+        return Optional.ofNullable(completedByTarget.get(target));
+    }
+
+    /** Returns how many reads a new node has completed. */
+    int countCompletedReads(String target) {
+        return completedReads(target).map(RangeReadSet::count).orElse(0);
+    }
+
+    List<RebuildPlan.UncoveredRange> uncoveredRanges() {
+        return uncoveredRanges;
+    }
+}

@@ -1,0 +1,58 @@
+package io.convoy.cassandra.verify;
+
+import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.model.Keyspace;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Selects the node through which a table part is read. It prefers a replica of the part, so that the reads are spread
+ * over the datacenter like the data.
+ */
+final class ReadCoordinatorSelector {
+
+    private final RepairClusterSnapshot snapshot;
+    private final Map<String, NavigableMap<Long, List<String>>> replicasByKeyspace = new ConcurrentHashMap<>();
+
+    ReadCoordinatorSelector(RepairClusterSnapshot snapshot) {
+        this.snapshot = snapshot;
+    }
+
+    /**
+     * Returns the coordinator for reading the part in one datacenter.
+     *
+     * @param failures the number of consecutive failed reads; each failure selects another node
+     */
+    CqlNode selectCoordinator(String datacenter, Keyspace keyspace, TablePart part, int failures) {
+        Set<String> liveNodes = snapshot.addressesIn(List.of(datacenter));
+        liveNodes.retainAll(snapshot.liveNodes());
+        String anyLiveNode = liveNodes.stream()
+                .findFirst()
+                .orElseThrow(() -> new UnreachableException("No node of " + datacenter + " is up"));
+        NavigableMap<Long, List<String>> replicasByEndToken =
+                replicasByKeyspace.computeIfAbsent(keyspace.name(), ignored -> snapshot.readReplicasByEndToken(keyspace, anyLiveNode));
+        List<String> replicas = Optional.ofNullable(
+                        replicasByEndToken.ceilingEntry(part.subrange().until()))
+                .or(() -> Optional.ofNullable(replicasByEndToken.firstEntry()))
+                .map(Map.Entry::getValue)
+                .orElse(List.of());
+        return snapshot.clusterConnections().cqlNode(chooseAddress(replicas, liveNodes, failures));
+    }
+
+    /**
+     * Returns a live replica. Each failure selects the next one, and after all replicas have failed, the other live
+     * nodes follow.
+     */
+    static String chooseAddress(List<String> replicas, Set<String> liveNodes, int failures) {
+        List<String> candidates = Stream.concat(replicas.stream().filter(liveNodes::contains), liveNodes.stream())
+                .distinct()
+                .toList();
+        return candidates.get(failures % candidates.size());
+    }
+}

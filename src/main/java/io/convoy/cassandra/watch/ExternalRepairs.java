@@ -1,0 +1,34 @@
+package io.convoy.cassandra.watch;
+
+import io.convoy.execution.run.Difference;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reports repairs that Convoy did not start and that run during a rebuild as drift. */
+final class ExternalRepairs {
+
+    private ExternalRepairs() {}
+
+    /**
+     * Returns at most one difference for all repairs, so that an operator who has accepted it is not asked again for
+     * each further repair.
+     *
+     * @param keyspacesByCoordinator the keyspaces under repair, by coordinating node
+     */
+    static List<Difference> toDifferences(Map<String, List<String>> keyspacesByCoordinator) {
+        String description = new TreeMap<>(keyspacesByCoordinator)
+                .entrySet().stream()
+                        .filter(node -> !node.getValue().isEmpty())
+                        .map(node -> String.join(", ", node.getValue()) + " by " + node.getKey())
+                        .collect(Collectors.joining("; "));
+        return description.isEmpty()
+                ? List.of()
+                : List.of(new Difference(
+                        "a repair that Convoy did not start",
+                        "running",
+                        "none during the rebuild, because they slow each other down (" + description
+                                + "; pause Reaper's schedules, or Cassandra's auto_repair)"));
+    }
+}
