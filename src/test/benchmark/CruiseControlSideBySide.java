@@ -50,7 +50,7 @@ class CruiseControlSideBySide {
         System.out.println(cluster.name());
 
         long began = processorMillis();
-        Assignment ours = Planning.plan(cluster.request(traffic)).settled().to();
+        Assignment ours = Planning.plan(cluster.request(traffic)).decision().to();
         print("Convoy", cluster, ours, traffic, processorMillis() - began);
 
         ClusterModel model = model(cluster, traffic);
@@ -64,10 +64,10 @@ class CruiseControlSideBySide {
         double disk = cluster.partitions().stream()
                 .mapToDouble(state -> 3 * state.size().bytes() / MEBIBYTE)
                 .sum();
-        double in = traffic.written().values().stream()
+        double in = traffic.writeRates().values().stream()
                 .mapToDouble(rate -> 3 * rate / 1024.0)
                 .sum();
-        Map<BrokerId, Broker> all = cluster.sides().all();
+        Map<BrokerId, Broker> all = cluster.sides().brokersById();
         all.values().stream().map(CruiseControlSideBySide::rack).distinct().forEach(model::createRack);
         all.values()
                 .forEach(broker -> model.createBroker(
@@ -86,7 +86,7 @@ class CruiseControlSideBySide {
             }
             for (int index = 0; index < replicas.size(); index++) {
                 Broker broker = all.get(replicas.get(index));
-                double written = traffic.written().get(state.id()) / 1024.0;
+                double written = traffic.writeRates().get(state.id()) / 1024.0;
                 AggregatedMetricValues load = new AggregatedMetricValues();
                 set(load, Resource.CPU, 0.0001);
                 set(load, Resource.DISK, state.size().bytes() / MEBIBYTE);

@@ -34,12 +34,12 @@ public class NodeDeletionGuard {
     public Optional<Outcome> checkStep(RetireNodes step, StepContext context) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, step.nodes()))
                 .or(() -> checkDrift(context))
-                .or(() -> findFirstObstacle(step, check -> check.withdrawal(context, step, step.nodes())));
+                .or(() -> findFirstObstacle(step, check -> check.withdrawNodes(context, step, step.nodes())));
     }
 
     /** Returns an outcome if the cluster still uses any of the given nodes of the step. */
     Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
-        return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes).or(() -> check.withdrawal(context, step, nodes)));
+        return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes).or(() -> check.withdrawNodes(context, step, nodes)));
     }
 
     private Optional<Outcome> findFirstObstacle(RetireNodes step, Function<NodeMembershipCheck, Optional<Outcome>> query) {

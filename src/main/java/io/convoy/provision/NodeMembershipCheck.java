@@ -29,7 +29,7 @@ public interface NodeMembershipCheck {
      * Like {@link #findDeletionObstacle}, but for roles that end only with the process, such as voting or receiving new
      * data. It may stop the nodes while keeping their disks, so it is called only if no other obstacle remains.
      */
-    default Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+    default Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         return Optional.empty();
     }
 }

@@ -11,5 +11,5 @@ import java.util.Optional;
 public interface OrderSource {
 
     /** Returns the nodes that the step reconfigures with their new settings, or empty for any other step. */
-    Optional<ProvisionNodes> reconfiguration(Step step);
+    Optional<ProvisionNodes> findReconfiguration(Step step);
 }

@@ -79,7 +79,7 @@ class RetireNodesHandlerTest {
     void theStepIsNotDoneIfSomethingCameToANodeThatPeopleHaveJustStopped() {
         NodeMembershipCheck late = new Members() {
             @Override
-            public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+            public Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 members.add("two");
                 there.clear();
                 return Optional.empty();
@@ -104,7 +104,7 @@ class RetireNodesHandlerTest {
         Outcome stopping = Outcome.waiting("one stops, before it loses its vote", Duration.ZERO);
         NodeMembershipCheck voters = new Members() {
             @Override
-            public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+            public Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 asked.add("votes");
                 return Optional.of(stopping);
             }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.acls;
 
 import io.convoy.kafka.acls.TopicVisibility.BrokerLogs;
-import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.ClusterStateReader;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,9 +40,9 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class AclReader {
 
     /** A topic name that no ACL is expected to match, so that describing it reveals the authorizer's default. */
-    private static final String PROBE = "convoy-visibility-probe";
+    private static final String PROBE_TOPIC = "convoy-visibility-probe";
 
-    private static final String ANY = "*";
+    private static final String WILDCARD = "*";
 
     /**
      * The timeout for reading log directories. A broker that has just died is still listed for some seconds, and must
@@ -51,17 +51,17 @@ public final class AclReader {
     private static final int LOG_DIRS_TIMEOUT_MILLIS = 4_000;
 
     private final Admin admin;
-    private final KafkaLook.Answers answers;
+    private final ClusterStateReader.FutureAwaiter awaiter;
 
-    public AclReader(Admin admin, KafkaLook.Answers answers) {
+    public AclReader(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         this.admin = admin;
-        this.answers = answers;
+        this.awaiter = awaiter;
     }
 
     /** Reads the log directories of all live brokers. */
     public TopicVisibility readVisibility() {
-        Set<Integer> alive = listLiveBrokers();
-        return readVisibility(alive, alive, Set.of());
+        Set<Integer> liveBrokers = listLiveBrokers();
+        return readVisibility(liveBrokers, liveBrokers, Set.of());
     }
 
     /**
@@ -69,14 +69,14 @@ public final class AclReader {
      *
      * @param previouslyHidden topics that were hidden earlier; they count as hidden until the login may describe them
      */
-    public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects) {
-        return readVisibility(brokers, listLiveBrokers(), suspects);
+    public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> previouslyHidden) {
+        return readVisibility(brokers, listLiveBrokers(), previouslyHidden);
     }
 
-    private TopicVisibility readVisibility(Collection<Integer> asked, Set<Integer> alive, Set<String> suspects) {
-        List<BrokerLogs> brokers = readLogDirectories(asked, alive);
+    private TopicVisibility readVisibility(Collection<Integer> requestedBrokers, Set<Integer> liveBrokers, Set<String> previouslyHidden) {
+        List<BrokerLogs> brokers = readLogDirectories(requestedBrokers, liveBrokers);
         Set<String> listed = listTopics();
-        Set<String> unlisted = new HashSet<>(suspects);
+        Set<String> unlisted = new HashSet<>(previouslyHidden);
         brokers.forEach(broker -> unlisted.addAll(broker.bytesByTopic().keySet()));
         unlisted.removeAll(listed);
         return new TopicVisibility(brokers, findDenied(unlisted), findDeniedPatterns(listed));
@@ -84,12 +84,12 @@ public final class AclReader {
 
     /** Reads the operations that the login may perform on the cluster and on each listed topic. */
     public LoginRights readRights() {
-        Set<AclOperation> onCluster = answers.of(
+        Set<AclOperation> onCluster = awaiter.await(
                 admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
                         .authorizedOperations(),
                 "describing the login's rights on the cluster");
         Map<String, Set<AclOperation>> onTopics = new HashMap<>();
-        answers.of(
+        awaiter.await(
                         admin.describeTopics(
                                         listTopics(), new DescribeTopicsOptions().includeAuthorizedOperations(true))
                                 .allTopicNames(),
@@ -102,22 +102,22 @@ public final class AclReader {
     }
 
     private Set<Integer> listLiveBrokers() {
-        return answers.of(admin.describeCluster().nodes(), "describing the cluster").stream()
+        return awaiter.await(admin.describeCluster().nodes(), "describing the cluster").stream()
                 .map(Node::id)
                 .collect(Collectors.toSet());
     }
 
     private Set<String> listTopics() {
-        return answers.of(
+        return awaiter.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics");
     }
 
-    private List<BrokerLogs> readLogDirectories(Collection<Integer> asked, Set<Integer> alive) {
+    private List<BrokerLogs> readLogDirectories(Collection<Integer> requestedBrokers, Set<Integer> liveBrokers) {
         Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures = admin.describeLogDirs(
-                        asked.stream().filter(alive::contains).toList(),
+                        requestedBrokers.stream().filter(liveBrokers::contains).toList(),
                         new DescribeLogDirsOptions().timeoutMs(LOG_DIRS_TIMEOUT_MILLIS))
                 .descriptions();
-        return asked.stream()
+        return requestedBrokers.stream()
                 .sorted()
                 .map(id -> Optional.ofNullable(futures.get(id))
                         .map(future -> toBrokerLogs(id, future))
@@ -126,13 +126,13 @@ public final class AclReader {
     }
 
     private BrokerLogs toBrokerLogs(int id, KafkaFuture<Map<String, LogDirDescription>> future) {
-        String doing = "describing the log directories of broker " + id;
-        if (awaitError(future, doing, RetriableException.class::isInstance).isPresent()) {
+        String action = "describing the log directories of broker " + id;
+        if (awaitError(future, action, RetriableException.class::isInstance).isPresent()) {
             return new BrokerLogs(id, Map.of(), Optional.of("the broker did not answer"));
         }
         Map<String, Long> bytes = new HashMap<>();
         Set<String> offline = new TreeSet<>();
-        answers.of(future, doing).forEach((path, directory) -> {
+        awaiter.await(future, action).forEach((path, directory) -> {
             directory
                     .replicaInfos()
                     .forEach((partition, replica) -> bytes.merge(partition.topic(), replica.size(), Long::sum));
@@ -161,15 +161,15 @@ public final class AclReader {
                         || cause instanceof UnsupportedVersionException);
         if (error.isPresent()) {
             // An authorizer that cannot list its rules may hide any topic.
-            return error.get() instanceof SecurityDisabledException ? Set.of() : Set.of(ANY);
+            return error.get() instanceof SecurityDisabledException ? Set.of() : Set.of(WILDCARD);
         }
-        Map<String, String> patternByProbe = new HashMap<>(Map.of(PROBE, ANY));
-        for (AclBinding acl : answers.of(acls, "listing ACLs")) {
+        Map<String, String> patternByProbe = new HashMap<>(Map.of(PROBE_TOPIC, WILDCARD));
+        for (AclBinding acl : awaiter.await(acls, "listing ACLs")) {
             ResourcePattern pattern = acl.pattern();
             if (pattern.resourceType() == ResourceType.TOPIC && pattern.patternType() == PatternType.PREFIXED) {
-                patternByProbe.put(pattern.name() + PROBE, pattern.name() + ANY);
+                patternByProbe.put(pattern.name() + PROBE_TOPIC, pattern.name() + WILDCARD);
             } else if (pattern.resourceType() == ResourceType.TOPIC
-                    && !pattern.name().equals(ANY)) {
+                    && !pattern.name().equals(WILDCARD)) {
                 patternByProbe.put(pattern.name(), pattern.name());
             }
         }
@@ -192,9 +192,9 @@ public final class AclReader {
     }
 
     /** Waits for the future and returns its error if that is an expected one. Any other error is thrown. */
-    private Optional<Throwable> awaitError(KafkaFuture<?> future, String doing, Predicate<Throwable> isExpected) {
+    private Optional<Throwable> awaitError(KafkaFuture<?> future, String action, Predicate<Throwable> isExpected) {
         try {
-            answers.of(future, doing);
+            awaiter.await(future, action);
             return Optional.empty();
         } catch (UnreachableKafkaException e) {
             return Optional.of(future.toCompletionStage()

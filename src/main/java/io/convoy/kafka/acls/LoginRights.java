@@ -3,7 +3,7 @@ package io.convoy.kafka.acls;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.model.InternalTopics;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
@@ -48,8 +48,8 @@ public record LoginRights(
                         .filter(allowed -> !allowed.contains(operation))
                         .isPresent())
                 .forEach(operation ->
-                        findings.add(lack(operation, "the cluster", "to reassign partitions and configure brokers")));
-        checkTopics(AclOperation.READ, InternalTopics::isNone, "to list their producers")
+                        findings.add(missingRightFinding(operation, "the cluster", "to reassign partitions and configure brokers")));
+        checkTopics(AclOperation.READ, InternalTopics::isUserTopic, "to list their producers")
                 .ifPresent(findings::add);
         if (cluster.target().flatMap(MigrationTarget::throttle).isPresent()) {
             checkTopics(AclOperation.ALTER_CONFIGS, topic -> true, "to throttle their copies")
@@ -65,7 +65,7 @@ public record LoginRights(
     /** Lists the missing rights in the source for a migration to a second cluster. */
     public List<Finding> checkTwoClusters() {
         List<Finding> findings = checkVisibility();
-        checkTopics(AclOperation.READ, InternalTopics::isNone, "to verify that their last records are copied or read")
+        checkTopics(AclOperation.READ, InternalTopics::isUserTopic, "to verify that their last records are copied or read")
                 .ifPresent(findings::add);
         return findings;
     }
@@ -77,7 +77,7 @@ public record LoginRights(
                     Severity.BLOCKER,
                     "hidden topics",
                     "The brokers' log directories hold topics that Convoy's login may not describe: "
-                            + Objection.names(visibility.hidden())
+                            + MigrationBlocker.abbreviateList(visibility.hidden())
                             + ". They would not be moved, and would be deleted with the old brokers.",
                     HOW_TO_GRANT));
         }
@@ -88,7 +88,7 @@ public record LoginRights(
             findings.add(new Finding(
                     Severity.WARNING,
                     "hidden topics",
-                    "Convoy cannot show that its login would see topics named " + Objection.names(patterns)
+                    "Convoy cannot show that its login would see topics named " + MigrationBlocker.abbreviateList(patterns)
                             + ". If a broker's log directories cannot be read, for example once it has"
                             + " stopped, its deletion waits for that right or for an override.",
                     HOW_TO_GRANT));
@@ -105,10 +105,10 @@ public record LoginRights(
                 .toList();
         return lacking.isEmpty()
                 ? Optional.empty()
-                : Optional.of(lack(operation, "topics " + Objection.names(lacking), purpose));
+                : Optional.of(missingRightFinding(operation, "topics " + MigrationBlocker.abbreviateList(lacking), purpose));
     }
 
-    private static Finding lack(AclOperation operation, String resource, String purpose) {
+    private static Finding missingRightFinding(AclOperation operation, String resource, String purpose) {
         return new Finding(
                 Severity.BLOCKER,
                 "ACLs",

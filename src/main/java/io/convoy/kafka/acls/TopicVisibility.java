@@ -96,7 +96,7 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
                 + (unread.isEmpty() ? "" : "; those of brokers " + unread + " could not be read");
     }
 
-    public Measurement toMeasurement(String title, Instant at) {
+    public Measurement toMeasurement(String title, Instant measuredAt) {
         List<List<String>> rows = brokers.stream()
                 .map(broker -> List.of(
                         String.valueOf(broker.id()),
@@ -116,7 +116,7 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
         }
         return new Measurement(
                 title,
-                at,
+                measuredAt,
                 "DescribeLogDirs of each broker was compared with the listed topics. Each unlisted"
                         + " topic, and each topic pattern of the ACLs, was described by name.",
                 List.of("broker", "log directories", "topics in them", "hidden from Convoy"),

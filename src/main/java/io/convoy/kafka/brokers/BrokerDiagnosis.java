@@ -22,24 +22,24 @@ import java.util.stream.Collectors;
 record BrokerDiagnosis(KafkaView view) {
 
     /** Whether the inventory lists a node as part of the current cluster or of its target. */
-    enum Standing {
+    enum NodeRole {
         PRESENT,
         TO_COME
     }
 
-    ObservedNode of(Node node, String datacenter, Standing standing) {
-        Optional<LiveBroker> live = node.address().flatMap(view::brokerAt);
-        return live.map(broker -> alive(node, datacenter, broker.id()))
-                .orElseGet(() -> absent(node, datacenter, standing));
+    ObservedNode diagnoseNode(Node node, String datacenter, NodeRole role) {
+        Optional<LiveBroker> liveBroker = node.address().flatMap(view::findBrokerByHost);
+        return liveBroker.map(broker -> diagnoseLiveBroker(node, datacenter, broker.id()))
+                .orElseGet(() -> diagnoseAbsentBroker(node, datacenter, role));
     }
 
-    private ObservedNode alive(Node node, String datacenter, BrokerId id) {
-        long adding = count(id, Replicas::adding);
-        long removing = count(id, Replicas::removing);
+    private ObservedNode diagnoseLiveBroker(Node node, String datacenter, BrokerId id) {
+        long adding = countPartitions(id, Replicas::adding);
+        long removing = countPartitions(id, Replicas::removing);
         long lagging = view.partitions().stream()
                 .map(PartitionState::replicas)
                 .filter(replicas ->
-                        replicas.present().contains(id) && !replicas.inSync().contains(id))
+                        replicas.existing().contains(id) && !replicas.inSync().contains(id))
                 .count();
         NodeLifecycle lifecycle = adding > 0 ? NodeLifecycle.REBUILDING : removing > 0 ? NodeLifecycle.LEAVING : NodeLifecycle.RUNNING;
         Optional<Operation> operation = adding + removing == 0
@@ -48,35 +48,35 @@ record BrokerDiagnosis(KafkaView view) {
         String reason = adding + removing > 0
                 ? "Copies " + adding + " and drops " + Plurals.format(removing, "replica")
                 : lagging > 0 ? Plurals.format(lagging, "replica is", "replicas are") + " not in sync" : "";
-        return observed(node, datacenter, new Seen(lifecycle, operation, reason));
+        return toObservedNode(node, datacenter, new BrokerStatus(lifecycle, operation, reason));
     }
 
-    private long count(BrokerId id, Function<Replicas, Set<BrokerId>> which) {
+    private long countPartitions(BrokerId id, Function<Replicas, Set<BrokerId>> selectBrokers) {
         return view.partitions().stream()
-                .filter(partition -> which.apply(partition.replicas()).contains(id))
+                .filter(partition -> selectBrokers.apply(partition.replicas()).contains(id))
                 .count();
     }
 
-    private ObservedNode absent(Node node, String datacenter, Standing standing) {
-        if (standing == Standing.TO_COME) {
-            return observed(node, datacenter, new Seen(NodeLifecycle.PLANNED, Optional.empty(), "It has not joined yet"));
+    private ObservedNode diagnoseAbsentBroker(Node node, String datacenter, NodeRole role) {
+        if (role == NodeRole.TO_COME) {
+            return toObservedNode(node, datacenter, new BrokerStatus(NodeLifecycle.PLANNED, Optional.empty(), "It has not joined yet"));
         }
-        Set<BrokerId> missed = missed();
-        return observed(
+        Set<BrokerId> downBrokers = findDownReplicaHolders();
+        return toObservedNode(
                 node,
                 datacenter,
-                missed.isEmpty()
-                        ? new Seen(NodeLifecycle.DELETED, Optional.empty(), "It is gone, and no replica is missing")
-                        : new Seen(
+                downBrokers.isEmpty()
+                        ? new BrokerStatus(NodeLifecycle.DELETED, Optional.empty(), "It is gone, and no replica is missing")
+                        : new BrokerStatus(
                                 NodeLifecycle.UNREACHABLE,
                                 Optional.empty(),
-                                "No broker is alive at its address; replicas of brokers " + missed + " are missing"));
+                                "No broker is alive at its address; replicas of brokers " + downBrokers + " are missing"));
     }
 
     /**
      * Returns the brokers that have replicas but are not alive. The cluster does not know to which nodes they belong.
      */
-    private Set<BrokerId> missed() {
+    private Set<BrokerId> findDownReplicaHolders() {
         Set<BrokerId> holders = view.partitions().stream()
                 .flatMap(partition -> partition.replicas().assigned().stream())
                 .collect(Collectors.toCollection(HashSet::new));
@@ -84,17 +84,17 @@ record BrokerDiagnosis(KafkaView view) {
         return holders;
     }
 
-    private record Seen(NodeLifecycle lifecycle, Optional<Operation> operation, String reason) {}
+    private record BrokerStatus(NodeLifecycle lifecycle, Optional<Operation> operation, String reason) {}
 
-    private static ObservedNode observed(Node node, String datacenter, Seen seen) {
+    private static ObservedNode toObservedNode(Node node, String datacenter, BrokerStatus status) {
         return new ObservedNode(
                 node.name(),
                 node.address().orElse(""),
                 datacenter,
                 node.rack(),
-                seen.lifecycle(),
-                seen.operation(),
-                seen.lifecycle() == NodeLifecycle.RUNNING && seen.reason().isEmpty(),
-                seen.reason());
+                status.lifecycle(),
+                status.operation(),
+                status.lifecycle() == NodeLifecycle.RUNNING && status.reason().isEmpty(),
+                status.reason());
     }
 }

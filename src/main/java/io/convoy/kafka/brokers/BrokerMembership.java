@@ -9,7 +9,7 @@ import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.provision.NodeMembershipCheck;
@@ -36,102 +36,102 @@ import java.util.stream.Stream;
 @Singleton
 public final class BrokerMembership implements NodeMembershipCheck {
 
-    private static final Duration LOOK_LATER = Duration.ofSeconds(10);
-    private static final Duration REST_PER_BROKER = Duration.ofMillis(125);
+    private static final Duration BLOCKED_POLL_DELAY = Duration.ofSeconds(10);
+    private static final Duration POLL_DELAY_PER_BROKER = Duration.ofMillis(125);
 
-    private final KafkaConnections links;
-    private final MovePartitionsHandler mover;
-    private final LateReplicas late;
-    private final LateVotes votes;
-    private final EmptyBrokers empty;
+    private final KafkaConnections connections;
+    private final MovePartitionsHandler moveHandler;
+    private final LateReplicaMover lateReplicaMover;
+    private final RetiringVoterRemover voterRemover;
+    private final DrainedBrokerStopper brokerStopper;
 
-    public BrokerMembership(KafkaConnections links, MovePartitionsHandler mover, ProvisionerSelector provisioners) {
-        this.links = links;
-        this.mover = mover;
-        this.late = new LateReplicas(mover);
-        this.votes = new LateVotes(provisioners);
-        this.empty = new EmptyBrokers(provisioners);
+    public BrokerMembership(KafkaConnections connections, MovePartitionsHandler moveHandler, ProvisionerSelector provisioners) {
+        this.connections = connections;
+        this.moveHandler = moveHandler;
+        this.lateReplicaMover = new LateReplicaMover(moveHandler);
+        this.voterRemover = new RetiringVoterRemover(provisioners);
+        this.brokerStopper = new DrainedBrokerStopper(provisioners);
     }
 
     @Override
     public boolean supportsSoftware(String software) {
-        return software.equals(SharedClusterPlan.SOFTWARE);
+        return software.equals(SharedClusterPlanBuilder.SOFTWARE);
     }
 
     @Override
     public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
-        if (isGivenUp(context, step)) {
+        if (isWholeClusterRetired(context, step)) {
             return Optional.empty();
         }
-        LiveCluster live = links.to(context.cluster());
-        LiveBrokers alive = live.brokers();
-        Map<BrokerId, Long> replicas = live.replicas();
-        Optional<String> unknown = unknown(nodes, alive, replicas);
-        if (unknown.isPresent()) {
-            return Optional.of(new Outcome.Blocked(unknown.get(), LOOK_LATER));
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        LiveBrokers liveBrokers = liveCluster.readLiveBrokers();
+        Map<BrokerId, Long> replicas = liveCluster.countReplicasByBroker();
+        Optional<String> unidentifiedNode = describeUnidentifiedNode(nodes, liveBrokers, replicas);
+        if (unidentifiedNode.isPresent()) {
+            return Optional.of(new Outcome.Blocked(unidentifiedNode.get(), BLOCKED_POLL_DELAY));
         }
-        Set<Integer> leaving = ids(step.nodes(), alive);
-        Set<Integer> asked = ids(nodes, alive);
-        EmptyBrokers.stopped(asked, alive, replicas.keySet()).forEach(live::unregister);
-        return asked.stream().anyMatch(id -> replicas.containsKey(new BrokerId(id)))
-                ? Optional.of(late.moveFrom(leaving, alive, replicas.keySet(), context))
+        Set<Integer> leavingIds = collectBrokerIds(step.nodes(), liveBrokers);
+        Set<Integer> requestedIds = collectBrokerIds(nodes, liveBrokers);
+        DrainedBrokerStopper.findStoppedAndEmpty(requestedIds, liveBrokers, replicas.keySet()).forEach(liveCluster::unregisterBroker);
+        return requestedIds.stream().anyMatch(id -> replicas.containsKey(new BrokerId(id)))
+                ? Optional.of(lateReplicaMover.drainBrokers(leavingIds, liveBrokers, replicas.keySet(), context))
                 : Optional.empty();
     }
 
     @Override
-    public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
-        if (isGivenUp(context, step)) {
+    public Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+        if (isWholeClusterRetired(context, step)) {
             return Optional.empty();
         }
-        LiveCluster live = links.to(context.cluster());
-        LiveBrokers alive = live.brokers();
-        List<NodeOrder> up = nodes.stream()
-                .filter(node -> !Collections.disjoint(ids(List.of(node), alive), alive.ids()))
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        LiveBrokers liveBrokers = liveCluster.readLiveBrokers();
+        List<NodeOrder> runningNodes = nodes.stream()
+                .filter(node -> !Collections.disjoint(collectBrokerIds(List.of(node), liveBrokers), liveBrokers.ids()))
                 .map(node -> NodeOrder.of(context.cluster(), step, node))
                 .toList();
-        return votes.of(ids(nodes, alive), live, step, context)
-                .or(() -> empty.stop(context.cluster(), up))
-                .map(outcome -> paced(outcome, alive.brokers().size()));
+        return voterRemover.removeNextVoter(collectBrokerIds(nodes, liveBrokers), liveCluster, step, context)
+                .or(() -> brokerStopper.stopBrokers(context.cluster(), runningNodes))
+                .map(outcome -> extendPollDelay(outcome, liveBrokers.brokers().size()));
     }
 
     /**
      * Lengthens the delay before the next poll in proportion to the cluster's size. Each poll reads every partition,
      * and an operator may need an hour to stop the brokers.
      */
-    static Outcome paced(Outcome outcome, int brokers) {
-        Duration rest = REST_PER_BROKER.multipliedBy(brokers);
-        if (outcome instanceof Outcome.NeedsOperator needs
-                && needs.checkAgainAfter().compareTo(rest) < 0) {
-            return new Outcome.NeedsOperator(needs.progress(), needs.request(), rest);
+    static Outcome extendPollDelay(Outcome outcome, int brokerCount) {
+        Duration minDelay = POLL_DELAY_PER_BROKER.multipliedBy(brokerCount);
+        if (outcome instanceof Outcome.NeedsOperator needsOperator
+                && needsOperator.checkAgainAfter().compareTo(minDelay) < 0) {
+            return new Outcome.NeedsOperator(needsOperator.progress(), needsOperator.request(), minDelay);
         }
         return outcome instanceof Outcome.Waiting waiting
-                        && waiting.checkAgainAfter().compareTo(rest) < 0
-                ? new Outcome.Waiting(waiting.progress(), rest)
+                        && waiting.checkAgainAfter().compareTo(minDelay) < 0
+                ? new Outcome.Waiting(waiting.progress(), minDelay)
                 : outcome;
     }
 
-    private boolean isGivenUp(StepContext context, RetireNodes step) {
-        return !goesOn(context.cluster(), step) && !mover.hasMoved(context.run());
+    private boolean isWholeClusterRetired(StepContext context, RetireNodes step) {
+        return !clusterSurvives(context.cluster(), step) && !moveHandler.hasMoved(context.run());
     }
 
-    private static boolean goesOn(Cluster cluster, RetireNodes step) {
+    private static boolean clusterSurvives(Cluster cluster, RetireNodes step) {
         return step.nodes().stream().anyMatch(node -> node.number().isPresent())
-                || cluster.target().map(MigrationTarget::strategy).equals(Optional.of(SharedClusterPlan.STRATEGY));
+                || cluster.target().map(MigrationTarget::strategy).equals(Optional.of(SharedClusterPlanBuilder.STRATEGY));
     }
 
     /**
      * Explains why a node may still hold replicas: it is down and the plan has no broker id for it, while brokers with
      * replicas are down too. Returns empty if there is no such node.
      */
-    static Optional<String> unknown(List<PlannedNode> nodes, LiveBrokers alive, Map<BrokerId, Long> replicas) {
-        List<BrokerId> down = replicas.keySet().stream()
-                .filter(broker -> alive.broker(broker.value()).isEmpty())
+    static Optional<String> describeUnidentifiedNode(List<PlannedNode> nodes, LiveBrokers liveBrokers, Map<BrokerId, Long> replicas) {
+        List<BrokerId> downBrokers = replicas.keySet().stream()
+                .filter(broker -> liveBrokers.findBroker(broker.value()).isEmpty())
                 .sorted()
                 .toList();
         return nodes.stream()
-                .filter(node -> !down.isEmpty() && id(node, alive).isEmpty())
+                .filter(node -> !downBrokers.isEmpty() && findBrokerId(node, liveBrokers).isEmpty())
                 .findFirst()
-                .map(node -> "Node " + node.name() + " is down, and so are brokers " + down
+                .map(node -> "Node " + node.name() + " is down, and so are brokers " + downBrokers
                         + ", which have replicas. It is not deleted as long as it may be one of them: start it again");
     }
 
@@ -139,18 +139,18 @@ public final class BrokerMembership implements NodeMembershipCheck {
      * Returns the nodes' broker ids from the plan, together with the ids now running at their addresses. A node that
      * was recreated may have a different id.
      */
-    static Set<Integer> ids(List<PlannedNode> nodes, LiveBrokers alive) {
+    static Set<Integer> collectBrokerIds(List<PlannedNode> nodes, LiveBrokers liveBrokers) {
         return nodes.stream()
-                .flatMap(node -> Stream.concat(node.number().stream(), running(node, alive).stream()))
+                .flatMap(node -> Stream.concat(node.number().stream(), findRunningBrokerId(node, liveBrokers).stream()))
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<Integer> id(PlannedNode node, LiveBrokers alive) {
-        return node.number().or(() -> running(node, alive));
+    private static Optional<Integer> findBrokerId(PlannedNode node, LiveBrokers liveBrokers) {
+        return node.number().or(() -> findRunningBrokerId(node, liveBrokers));
     }
 
-    private static Optional<Integer> running(PlannedNode node, LiveBrokers alive) {
-        return alive.brokers().stream()
+    private static Optional<Integer> findRunningBrokerId(PlannedNode node, LiveBrokers liveBrokers) {
+        return liveBrokers.brokers().stream()
                 .filter(broker -> node.address().equals(Optional.of(broker.host())))
                 .map(broker -> broker.id().value())
                 .findFirst();

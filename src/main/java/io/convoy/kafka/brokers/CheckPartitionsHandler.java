@@ -8,10 +8,10 @@ import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import jakarta.inject.Singleton;
@@ -23,12 +23,12 @@ import java.util.List;
 @Singleton
 public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions> {
 
-    private static final Duration LATER = Duration.ofSeconds(10);
+    private static final Duration BLOCKED_POLL_DELAY = Duration.ofSeconds(10);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    public CheckPartitionsHandler(KafkaConnections links) {
-        this.links = links;
+    public CheckPartitionsHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -38,18 +38,18 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
 
     @Override
     public Outcome advance(CheckPartitions step, StepContext context) {
-        LiveCluster live = links.to(context.cluster());
-        KafkaView view = live.look();
-        List<Objection> objections = new ArrayList<>(SharedClusterPlan.objections(
-                SharedClusterMigration.observed(MovingNodes.of(context.cluster()), view, live.quorum())
-                        .surveyed(live, context.now())));
-        live.through(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        KafkaView view = liveCluster.readState();
+        List<MigrationBlocker> objections = new ArrayList<>(SharedClusterPlanBuilder.findBlockers(
+                SharedClusterMigration.fromSnapshot(MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
+                        .withDetails(liveCluster, context.now())));
+        liveCluster.withAdmin(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .forEach(finding -> objections.add(new Objection(finding.message(), finding.remedy())));
+                .forEach(finding -> objections.add(new MigrationBlocker(finding.message(), finding.remedy())));
         return objections.isEmpty()
                 ? Outcome.done(view.partitions().size() + " partitions have a leader and enough in-sync replicas, and"
                         + " none is being reassigned, on "
                         + Plurals.format(view.brokers().size(), "broker"))
-                : new Outcome.Blocked(Objection.sentence(objections), LATER);
+                : new Outcome.Blocked(MigrationBlocker.describeAll(objections), BLOCKED_POLL_DELAY);
     }
 }

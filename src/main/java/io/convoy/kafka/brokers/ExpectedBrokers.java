@@ -33,70 +33,70 @@ final class ExpectedBrokers {
 
     private final Optional<String> clusterId;
     private final Map<Integer, String> racks;
-    private final Set<Integer> forgotten;
+    private final Set<Integer> unregistered;
     private final Optional<List<Integer>> voters;
 
-    public ExpectedBrokers(Position at) {
-        clusterId = KafkaFacts.clusterId(at.plan().facts());
-        racks = new HashMap<>(KafkaFacts.racks(at.plan().facts()));
-        if (at.startedSteps(ProvisionNodes.class).findAny().isPresent()
-                || at.undoneSteps(RetireNodes.class).findAny().isPresent()) {
-            planned(at).forEach(broker -> racks.put(broker.id(), KafkaFacts.rack(broker.rack())));
+    public ExpectedBrokers(Position position) {
+        clusterId = KafkaFacts.findClusterId(position.plan().facts());
+        racks = new HashMap<>(KafkaFacts.findSourceRacks(position.plan().facts()));
+        if (position.startedSteps(ProvisionNodes.class).findAny().isPresent()
+                || position.undoneSteps(RetireNodes.class).findAny().isPresent()) {
+            listPlannedBrokers(position).forEach(broker -> racks.put(broker.id(), KafkaFacts.describeRack(broker.rack())));
         }
-        forgotten = at.completedSteps(LeaveBrokers.class)
+        unregistered = position.completedSteps(LeaveBrokers.class)
                 .flatMap(leave -> leave.brokers().stream())
                 .map(PlannedBroker::id)
                 .collect(Collectors.toSet());
-        boolean areMoving = Stream.concat(at.currentSteps(MoveControllers.class), at.currentSteps(RetireNodes.class))
+        boolean votersAreChanging = Stream.concat(position.currentSteps(MoveControllers.class), position.currentSteps(RetireNodes.class))
                 .findAny()
                 .isPresent();
-        voters = at.completedSteps(MoveControllers.class)
-                .filter(move -> !areMoving)
+        voters = position.completedSteps(MoveControllers.class)
+                .filter(step -> !votersAreChanging)
                 .reduce((earlier, later) -> later)
-                .map(move -> move.voters().stream()
-                        .filter(voter -> !isDeleted(voter, at))
+                .map(step -> step.voters().stream()
+                        .filter(voter -> !isDeleted(voter, position))
                         .sorted()
                         .toList());
     }
 
     /** Returns whether the controller's node has been retired, in which case it was removed from the voters first. */
-    private static boolean isDeleted(int voter, Position at) {
-        return at.completedSteps(RetireNodes.class)
+    private static boolean isDeleted(int voter, Position position) {
+        return position.completedSteps(RetireNodes.class)
                 .flatMap(retire -> retire.nodes().stream())
                 .anyMatch(node -> node.number().equals(Optional.of(voter)));
     }
 
-    public List<Difference> differences(KafkaView view) {
+    public List<Difference> findDifferences(KafkaView view) {
         List<Difference> differences = new ArrayList<>();
         clusterId
                 .filter(id -> !id.equals(view.clusterId()))
                 .ifPresent(id -> differences.add(new Difference("the cluster's id", view.clusterId(), id)));
-        view.brokers().forEach(broker -> judge(broker, differences));
+        view.brokers().forEach(broker -> checkBroker(broker, differences));
         return differences;
     }
 
-    public List<Difference> differences(Quorum quorum) {
+    public List<Difference> findDifferences(Quorum quorum) {
         return voters.filter(expected -> !expected.equals(quorum.voterIds()))
                 .map(expected -> List.of(
                         new Difference("the quorum", "of voters " + quorum.voterIds(), "of voters " + expected)))
                 .orElse(List.of());
     }
 
-    private void judge(LiveBroker broker, List<Difference> differences) {
+    private void checkBroker(LiveBroker broker, List<Difference> differences) {
         String subject = "broker " + broker.id() + " at " + broker.host();
-        String rack = KafkaFacts.rack(broker.rack());
-        String expected = racks.get(broker.id().value());
-        if (forgotten.contains(broker.id().value())) {
+        String rack = KafkaFacts.describeRack(broker.rack());
+        String expectedRack = racks.get(broker.id().value());
+        if (unregistered.contains(broker.id().value())) {
             differences.add(new Difference(subject, "alive", "that it has left"));
-        } else if (expected == null) {
+        } else if (expectedRack == null) {
             differences.add(new Difference(subject, "new", "no broker of this number"));
-        } else if (!expected.equals(rack)) {
-            differences.add(new Difference(subject, "in rack " + rack, "in rack " + expected));
+        } else if (!expectedRack.equals(rack)) {
+            differences.add(new Difference(subject, "in rack " + rack, "in rack " + expectedRack));
         }
     }
 
-    private static List<PlannedBroker> planned(Position at) {
-        return at.plan().steps().stream()
+    private static List<PlannedBroker> listPlannedBrokers(Position position) {
+        return position.plan().steps().stream()
                 .map(step -> step.apply())
                 .filter(JoinBrokers.class::isInstance)
                 .map(JoinBrokers.class::cast)

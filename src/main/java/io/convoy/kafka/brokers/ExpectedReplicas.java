@@ -31,41 +31,41 @@ import java.util.stream.Stream;
  */
 final class ExpectedReplicas {
 
-    private final boolean anywhere;
-    private final Set<BrokerId> emptied = new HashSet<>();
+    private final boolean allowsAnyPlacement;
+    private final Set<BrokerId> drainedBrokers = new HashSet<>();
 
-    public ExpectedReplicas(Position at) {
-        anywhere = Stream.of(
-                        at.currentSteps(CheckPartitions.class),
-                        at.currentSteps(MovePartitions.class),
-                        at.currentSteps(RetireNodes.class))
+    public ExpectedReplicas(Position position) {
+        allowsAnyPlacement = Stream.of(
+                        position.currentSteps(CheckPartitions.class),
+                        position.currentSteps(MovePartitions.class),
+                        position.currentSteps(RetireNodes.class))
                 .flatMap(steps -> steps)
                 .findAny()
                 .isPresent();
-        Stream<MovePartitions> moves = at.direction() == Direction.FORWARD
-                ? at.completedSteps(MovePartitions.class)
-                : at.undoneSteps(MovePartitions.class);
-        moves.flatMap(move -> move.source().stream()).forEach(broker -> emptied.add(new BrokerId(broker)));
+        Stream<MovePartitions> moveSteps = position.direction() == Direction.FORWARD
+                ? position.completedSteps(MovePartitions.class)
+                : position.undoneSteps(MovePartitions.class);
+        moveSteps.flatMap(step -> step.source().stream()).forEach(broker -> drainedBrokers.add(new BrokerId(broker)));
     }
 
-    public List<Difference> differences(List<PartitionState> partitions) {
-        if (anywhere) {
+    public List<Difference> findDifferences(List<PartitionState> partitions) {
+        if (allowsAnyPlacement) {
             return List.of();
         }
         List<Difference> differences = new ArrayList<>();
-        Map<String, Set<BrokerId>> leftBehind = new TreeMap<>();
-        Set<BrokerId> moving = new TreeSet<>();
+        Map<String, Set<BrokerId>> drainedBrokersByTopic = new TreeMap<>();
+        Set<BrokerId> reassigningBrokers = new TreeSet<>();
         for (PartitionState partition : partitions) {
             Replicas replicas = partition.replicas();
-            moving.addAll(replicas.adding());
-            moving.addAll(replicas.removing());
-            replicas.assigned().stream().filter(emptied::contains).forEach(broker -> leftBehind
+            reassigningBrokers.addAll(replicas.adding());
+            reassigningBrokers.addAll(replicas.removing());
+            replicas.assigned().stream().filter(drainedBrokers::contains).forEach(broker -> drainedBrokersByTopic
                     .computeIfAbsent(partition.id().topic(), ignored -> new TreeSet<>())
                     .add(broker));
         }
-        moving.forEach(broker -> differences.add(new Difference(
+        reassigningBrokers.forEach(broker -> differences.add(new Difference(
                 "broker " + broker, "getting or losing replicas", "that no partition is reassigned at this step")));
-        leftBehind.forEach((topic, brokers) -> differences.add(
+        drainedBrokersByTopic.forEach((topic, brokers) -> differences.add(
                 new Difference("topic " + topic, "on brokers " + brokers, "on none of them, as they are to go")));
         return differences;
     }

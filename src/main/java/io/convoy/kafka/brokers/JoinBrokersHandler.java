@@ -10,7 +10,7 @@ import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.LiveBrokers;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 @Singleton
 public class JoinBrokersHandler implements StatelessHandler<JoinBrokers> {
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    public JoinBrokersHandler(KafkaConnections links) {
-        this.links = links;
+    public JoinBrokersHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -34,25 +34,25 @@ public class JoinBrokersHandler implements StatelessHandler<JoinBrokers> {
 
     @Override
     public Outcome advance(JoinBrokers step, StepContext context) {
-        LiveCluster live = links.to(context.cluster());
-        LiveBrokers alive = live.brokers();
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        LiveBrokers liveBrokers = liveCluster.readLiveBrokers();
         NewBrokerCheck check = new NewBrokerCheck(
                 step.datacenter(), step.brokers(), step.settings().orElseGet(() -> Provisioning.of(context.cluster())
                         .serverSettings()));
-        return check.awaitRegistration(alive)
-                .orElseGet(() -> check.compare(
+        return check.awaitRegistration(liveBrokers)
+                .orElseGet(() -> check.compareSettings(
                         context.cluster(),
-                        alive.clusterId(),
-                        live.brokerFiles(firstOldBroker(alive, check.ids(), context.cluster())),
-                        live.brokerFiles(check.ids())));
+                        liveBrokers.clusterId(),
+                        liveCluster.readBrokerFiles(firstOldBroker(liveBrokers, check.brokerIds(), context.cluster())),
+                        liveCluster.readBrokerFiles(check.brokerIds())));
     }
 
-    private static List<BrokerId> firstOldBroker(LiveBrokers alive, List<BrokerId> fresh, Cluster cluster) {
-        Set<String> targets = MovingNodes.of(cluster).target().stream()
+    private static List<BrokerId> firstOldBroker(LiveBrokers liveBrokers, List<BrokerId> newBrokers, Cluster cluster) {
+        Set<String> targetAddresses = MigrationNodes.of(cluster).targetNodes().stream()
                 .flatMap(node -> node.address().stream())
                 .collect(Collectors.toSet());
-        return alive.brokers().stream()
-                .filter(broker -> !fresh.contains(broker.id()) && !targets.contains(broker.host()))
+        return liveBrokers.brokers().stream()
+                .filter(broker -> !newBrokers.contains(broker.id()) && !targetAddresses.contains(broker.host()))
                 .map(LiveBroker::id)
                 .sorted()
                 .limit(1)

@@ -8,7 +8,7 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -21,26 +21,26 @@ import java.util.stream.Stream;
 @Singleton
 public final class KafkaChangeProbe implements DriftProbe {
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    public KafkaChangeProbe(KafkaConnections links) {
-        this.links = links;
+    public KafkaChangeProbe(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
     public boolean supportsPlan(ChangePlan plan) {
-        return plan.strategy().equals(SharedClusterPlan.STRATEGY) && KafkaFacts.haveSeenTheCluster(plan.facts());
+        return plan.strategy().equals(SharedClusterPlanBuilder.STRATEGY) && KafkaFacts.wasClusterObserved(plan.facts());
     }
 
     @Override
-    public List<Difference> findDrift(Cluster cluster, Position at) {
-        LiveCluster live = links.to(cluster);
-        KafkaView view = live.look();
-        ExpectedBrokers brokers = new ExpectedBrokers(at);
+    public List<Difference> findDrift(Cluster cluster, Position position) {
+        LiveCluster liveCluster = connections.getCluster(cluster);
+        KafkaView view = liveCluster.readState();
+        ExpectedBrokers expectedBrokers = new ExpectedBrokers(position);
         return Stream.of(
-                        brokers.differences(view),
-                        live.quorum().map(brokers::differences).orElse(List.of()),
-                        new ExpectedReplicas(at).differences(view.partitions()))
+                        expectedBrokers.findDifferences(view),
+                        liveCluster.readQuorum().map(expectedBrokers::findDifferences).orElse(List.of()),
+                        new ExpectedReplicas(position).findDifferences(view.partitions()))
                 .flatMap(List::stream)
                 .toList();
     }

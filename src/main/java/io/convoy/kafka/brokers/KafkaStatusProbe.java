@@ -7,8 +7,8 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.nodestatus.ObservedNode;
 import io.convoy.nodestatus.StatusProbe;
 import jakarta.inject.Singleton;
@@ -26,10 +26,10 @@ final class KafkaStatusProbe implements StatusProbe {
 
     private static final Logger LOG = Logger.getLogger(KafkaStatusProbe.class);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    KafkaStatusProbe(KafkaConnections links) {
-        this.links = links;
+    KafkaStatusProbe(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -41,43 +41,43 @@ final class KafkaStatusProbe implements StatusProbe {
     public List<ObservedNode> observeNodes(Cluster cluster) {
         boolean isOneCluster = cluster.target()
                 .map(MigrationTarget::strategy)
-                .map(SharedClusterPlan.STRATEGY::equals)
+                .map(SharedClusterPlanBuilder.STRATEGY::equals)
                 .orElse(true);
         if (isOneCluster) {
-            BrokerDiagnosis diagnosis = new BrokerDiagnosis(links.to(cluster).look());
-            return nodes(cluster, diagnosis, diagnosis);
+            BrokerDiagnosis diagnosis = new BrokerDiagnosis(connections.getCluster(cluster).readState());
+            return diagnoseNodes(cluster, diagnosis, diagnosis);
         }
-        MovingNodes moving = MovingNodes.of(cluster);
-        List<String> unseen = new ArrayList<>();
-        Optional<BrokerDiagnosis> source = seen(cluster, moving.source(), unseen);
-        Optional<BrokerDiagnosis> destination = seen(cluster, moving.destination(), unseen);
-        BrokerDiagnosis either = source.or(() -> destination)
+        MigrationNodes movingNodes = MigrationNodes.of(cluster);
+        List<String> failures = new ArrayList<>();
+        Optional<BrokerDiagnosis> source = tryDiagnose(cluster, movingNodes.source(), failures);
+        Optional<BrokerDiagnosis> destination = tryDiagnose(cluster, movingNodes.destination(), failures);
+        BrokerDiagnosis fallback = source.or(() -> destination)
                 .orElseThrow(() -> new UnreachableKafkaException(
-                        "No broker of " + cluster.name() + " answers: " + String.join("; ", unseen)));
-        return nodes(cluster, source.orElse(either), destination.orElse(either));
+                        "No broker of " + cluster.name() + " answers: " + String.join("; ", failures)));
+        return diagnoseNodes(cluster, source.orElse(fallback), destination.orElse(fallback));
     }
 
     /**
      * Reads the cluster in one datacenter, or records the failure and returns empty. In a two-cluster migration, one
      * side may not exist yet or may already be deleted.
      */
-    private Optional<BrokerDiagnosis> seen(Cluster cluster, Datacenter side, List<String> unseen) {
+    private Optional<BrokerDiagnosis> tryDiagnose(Cluster cluster, Datacenter datacenter, List<String> failures) {
         try {
             return Optional.of(
-                    new BrokerDiagnosis(links.side(cluster, side.name()).look()));
+                    new BrokerDiagnosis(connections.getTopicAdminForSide(cluster, datacenter.name()).readState()));
         } catch (UnreachableKafkaException e) {
-            LOG.debugf("%s of %s: %s", side.name(), cluster.name(), e.getMessage());
-            unseen.add(side.name() + ": " + e.getMessage());
+            LOG.debugf("%s of %s: %s", datacenter.name(), cluster.name(), e.getMessage());
+            failures.add(datacenter.name() + ": " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static List<ObservedNode> nodes(Cluster cluster, BrokerDiagnosis present, BrokerDiagnosis toCome) {
+    private static List<ObservedNode> diagnoseNodes(Cluster cluster, BrokerDiagnosis sourceDiagnosis, BrokerDiagnosis targetDiagnosis) {
         List<ObservedNode> nodes = new ArrayList<>();
         for (Datacenter datacenter : cluster.datacenters()) {
             datacenter
                     .nodes(cluster.name())
-                    .forEach(node -> nodes.add(present.of(node, datacenter.name(), BrokerDiagnosis.Standing.PRESENT)));
+                    .forEach(node -> nodes.add(sourceDiagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.PRESENT)));
         }
         cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
@@ -85,7 +85,7 @@ final class KafkaStatusProbe implements StatusProbe {
                 .forEach(datacenter -> datacenter
                         .nodes(cluster.name())
                         .forEach(node ->
-                                nodes.add(toCome.of(node, datacenter.name(), BrokerDiagnosis.Standing.TO_COME))));
+                                nodes.add(targetDiagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.TO_COME))));
         return nodes;
     }
 }

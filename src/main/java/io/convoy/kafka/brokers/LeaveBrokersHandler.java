@@ -20,12 +20,12 @@ import java.util.Optional;
 @Singleton
 public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_DELAY = Duration.ofSeconds(2);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    public LeaveBrokersHandler(KafkaConnections links) {
-        this.links = links;
+    public LeaveBrokersHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -35,12 +35,12 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
 
     @Override
     public Outcome advance(LeaveBrokers step, StepContext context) {
-        LiveCluster live = links.to(context.cluster());
-        return obstacle(step.brokers(), live.replicas(), live.brokers()).orElseGet(() -> forget(step, live));
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        return findObstacle(step.brokers(), liveCluster.countReplicasByBroker(), liveCluster.readLiveBrokers()).orElseGet(() -> unregisterBrokers(step, liveCluster));
     }
 
-    private static Outcome forget(LeaveBrokers step, LiveCluster live) {
-        step.brokers().forEach(broker -> live.unregister(new BrokerId(broker.id())));
+    private static Outcome unregisterBrokers(LeaveBrokers step, LiveCluster liveCluster) {
+        step.brokers().forEach(broker -> liveCluster.unregisterBroker(new BrokerId(broker.id())));
         return Outcome.done("The cluster has unregistered the "
                 + Plurals.format(step.brokers().size(), "broker") + " of " + step.datacenter());
     }
@@ -49,19 +49,19 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
      * Returns the outcome to report if a broker still has replicas or is still running; empty if all may be
      * unregistered.
      */
-    static Optional<Outcome> obstacle(List<PlannedBroker> leaving, Map<BrokerId, Long> replicas, LiveBrokers alive) {
+    static Optional<Outcome> findObstacle(List<PlannedBroker> leaving, Map<BrokerId, Long> replicas, LiveBrokers liveBrokers) {
         return leaving.stream()
-                .flatMap(broker -> obstacle(broker, replicas, alive).stream())
+                .flatMap(broker -> findObstacle(broker, replicas, liveBrokers).stream())
                 .findFirst();
     }
 
-    private static Optional<Outcome> obstacle(PlannedBroker broker, Map<BrokerId, Long> replicas, LiveBrokers alive) {
+    private static Optional<Outcome> findObstacle(PlannedBroker broker, Map<BrokerId, Long> replicas, LiveBrokers liveBrokers) {
         String name = "Broker " + broker.id() + " (" + broker.node() + ")";
-        long left = replicas.getOrDefault(new BrokerId(broker.id()), 0L);
-        if (left > 0) {
+        long replicaCount = replicas.getOrDefault(new BrokerId(broker.id()), 0L);
+        if (replicaCount > 0) {
             return Optional.of(
-                    Outcome.giveUp(name + " still has " + Plurals.format(left, "replica") + ": move them away first"));
+                    Outcome.giveUp(name + " still has " + Plurals.format(replicaCount, "replica") + ": move them away first"));
         }
-        return alive.broker(broker.id()).map(seen -> Outcome.waiting(name + " is still up", SOON));
+        return liveBrokers.findBroker(broker.id()).map(liveBroker -> Outcome.waiting(name + " is still up", POLL_DELAY));
     }
 }

@@ -6,7 +6,7 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.Quorum;
-import io.convoy.kafka.client.Quorum.Learner;
+import io.convoy.kafka.client.Quorum.QuorumReplica;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import jakarta.inject.Singleton;
@@ -24,13 +24,13 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 @Singleton
 public class MoveControllersHandler implements StatelessHandler<MoveControllers> {
 
-    private static final Duration SOON = Duration.ofSeconds(1);
-    private static final Duration LATER = Duration.ofSeconds(2);
+    private static final Duration POLL_DELAY = Duration.ofSeconds(1);
+    private static final Duration SLOW_POLL_DELAY = Duration.ofSeconds(2);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    public MoveControllersHandler(KafkaConnections links) {
-        this.links = links;
+    public MoveControllersHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -40,51 +40,51 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
 
     @Override
     public Outcome advance(MoveControllers step, StepContext context) {
-        LiveCluster live = links.to(context.cluster());
-        return live.quorum()
-                .map(quorum -> advance(step, live, quorum))
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        return liveCluster.readQuorum()
+                .map(quorum -> reconcileVoters(step, liveCluster, quorum))
                 .orElseGet(() ->
                         Outcome.giveUp("The cluster keeps its metadata in ZooKeeper and has no controller quorum"));
     }
 
-    private static Outcome advance(MoveControllers step, LiveCluster live, Quorum quorum) {
-        Optional<Integer> missing = step.voters().stream()
+    private static Outcome reconcileVoters(MoveControllers step, LiveCluster liveCluster, Quorum quorum) {
+        Optional<Integer> missingVoter = step.voters().stream()
                 .filter(id -> !quorum.voterIds().contains(id))
                 .findFirst();
-        if (missing.isPresent()) {
-            return add(missing.get(), step, live, quorum);
+        if (missingVoter.isPresent()) {
+            return addVoter(missingVoter.get(), step, liveCluster, quorum);
         }
-        Optional<Learner> surplus = quorum.nextToGo(id -> !step.voters().contains(id));
-        if (surplus.isPresent() && !quorum.canDismiss(surplus.get().id())) {
+        Optional<QuorumReplica> surplusVoter = quorum.findNextVoterToRemove(id -> !step.voters().contains(id));
+        if (surplusVoter.isPresent() && !quorum.canRemoveVoter(surplusVoter.get().id())) {
             return Outcome.waiting(
-                    "Controller " + surplus.get().id() + " keeps its vote, because without it too few voters are up: "
+                    "Controller " + surplusVoter.get().id() + " keeps its vote, because without it too few voters are up: "
                             + quorum.lagging() + " of " + quorum.voterIds() + " lag or are down",
-                    LATER);
+                    SLOW_POLL_DELAY);
         }
-        if (surplus.isPresent()) {
-            live.removeVoter(surplus.get());
+        if (surplusVoter.isPresent()) {
+            liveCluster.removeVoter(surplusVoter.get());
             // After the leader is removed, there is briefly none. A broker may then forward a request to the old
             // leader, which never replies, so wait longer.
             return Outcome.waiting(
-                    "Controller " + surplus.get().id() + " gives up its vote",
-                    surplus.get().id() == quorum.leader() ? LATER : SOON);
+                    "Controller " + surplusVoter.get().id() + " gives up its vote",
+                    surplusVoter.get().id() == quorum.leader() ? SLOW_POLL_DELAY : POLL_DELAY);
         }
         return Outcome.done(
                 "The voters of the quorum are the controllers " + quorum.voterIds() + ", led by " + quorum.leader());
     }
 
-    private static Outcome add(int id, MoveControllers step, LiveCluster live, Quorum quorum) {
-        Optional<Learner> learner = quorum.observer(id);
+    private static Outcome addVoter(int id, MoveControllers step, LiveCluster liveCluster, Quorum quorum) {
+        Optional<QuorumReplica> observer = quorum.findObserver(id);
         Optional<String> host =
-                apart(id, step).or(() -> live.brokers().broker(id).map(LiveBroker::host));
-        if (learner.isEmpty() || host.isEmpty()) {
-            return Outcome.waiting("Controller " + id + " has not caught up with the metadata yet", SOON);
+                findDedicatedControllerHost(id, step).or(() -> liveCluster.readLiveBrokers().findBroker(id).map(LiveBroker::host));
+        if (observer.isEmpty() || host.isEmpty()) {
+            return Outcome.waiting("Controller " + id + " has not caught up with the metadata yet", POLL_DELAY);
         }
-        live.addVoter(learner.get(), endpoints(host.get(), quorum));
-        return Outcome.waiting("Controller " + id + " gets a vote", SOON);
+        liveCluster.addVoter(observer.get(), buildEndpoints(host.get(), quorum));
+        return Outcome.waiting("Controller " + id + " gets a vote", POLL_DELAY);
     }
 
-    private static Optional<String> apart(int id, MoveControllers step) {
+    private static Optional<String> findDedicatedControllerHost(int id, MoveControllers step) {
         return step.apart().orElse(List.of()).stream()
                 .filter(node -> node.number().equals(Optional.of(id)))
                 .flatMap(node -> node.address().stream())
@@ -92,7 +92,7 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
     }
 
     /** Returns the endpoints for a new voter: the leader's listeners and ports, with the new voter's host. */
-    private static Set<RaftVoterEndpoint> endpoints(String host, Quorum quorum) {
+    private static Set<RaftVoterEndpoint> buildEndpoints(String host, Quorum quorum) {
         return quorum.endpoints().stream()
                 .map(endpoint -> new RaftVoterEndpoint(endpoint.listener(), host, endpoint.port()))
                 .collect(Collectors.toSet());

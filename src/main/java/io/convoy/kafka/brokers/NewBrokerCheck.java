@@ -4,10 +4,10 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.config.BrokerComparison;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.LiveBrokers;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.provision.SettingsComparison;
 import java.time.Duration;
@@ -22,52 +22,52 @@ import java.util.Optional;
  *
  * @param plannedSettings the settings in which the plan deliberately departs from the source
  */
-record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String, String> planned) {
+record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String, String> plannedSettings) {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
-    private static final Duration LATER = Duration.ofSeconds(10);
+    private static final Duration POLL_DELAY = Duration.ofSeconds(2);
+    private static final Duration BLOCKED_POLL_DELAY = Duration.ofSeconds(10);
 
-    List<BrokerId> ids() {
+    List<BrokerId> brokerIds() {
         return brokers.stream().map(broker -> new BrokerId(broker.id())).toList();
     }
 
     /** Returns a waiting outcome while a broker is not registered. */
-    Optional<Outcome> awaitRegistration(LiveBrokers alive) {
+    Optional<Outcome> awaitRegistration(LiveBrokers liveBrokers) {
         List<PlannedBroker> missing = brokers.stream()
-                .filter(broker -> alive.broker(broker.id()).isEmpty())
+                .filter(broker -> liveBrokers.findBroker(broker.id()).isEmpty())
                 .toList();
         return missing.stream()
                 .findFirst()
                 .map(first -> Outcome.waiting(
                         missing.size() + " of " + brokers.size() + " brokers have not joined yet, " + first.node()
                                 + " (" + first.id() + ") among them. If it runs, check its id and its listeners",
-                        SOON));
+                        POLL_DELAY));
     }
 
     /** Compares the new brokers with the old broker that has the lowest id, as the plan did. */
-    Outcome compare(Cluster cluster, String clusterId, Map<BrokerId, BrokerFile> old, Map<BrokerId, BrokerFile> fresh) {
-        BrokerFile source = BrokerFile.ofFirst(old);
-        if (old.isEmpty()) {
+    Outcome compareSettings(Cluster cluster, String clusterId, Map<BrokerId, BrokerConfiguration> oldBrokerFiles, Map<BrokerId, BrokerConfiguration> newBrokerFiles) {
+        BrokerConfiguration source = BrokerConfiguration.ofFirstBroker(oldBrokerFiles);
+        if (oldBrokerFiles.isEmpty()) {
             return new Outcome.Blocked(
                     "No old broker is up, so the settings of " + datacenter
                             + " cannot be compared. Start an old broker",
-                    LATER);
+                    BLOCKED_POLL_DELAY);
         }
-        BrokerComparison comparison = new BrokerComparison(source, planned);
+        BrokerComparison comparison = new BrokerComparison(source, plannedSettings);
         SettingsComparison result = comparison.result();
         for (PlannedBroker broker : brokers) {
-            comparison.compare(broker, fresh.getOrDefault(new BrokerId(broker.id()), BrokerFile.UNSEEN));
-            if (source.running().effective().isEmpty()) {
+            comparison.compareBroker(broker, newBrokerFiles.getOrDefault(new BrokerId(broker.id()), BrokerConfiguration.UNKNOWN));
+            if (source.runtime().effective().isEmpty()) {
                 result.recordNotChecked(
                         broker.node(), "settings that the plan does not name, because the source reports none");
             }
         }
-        MovingNodes.of(cluster)
+        MigrationNodes.of(cluster)
                 .targetControllers()
                 .forEach(controller -> result.recordNotChecked(
                         controller.name(), "all settings, because Convoy does not connect to dedicated controllers"));
         Provisioning.of(cluster).serverSettings().forEach((key, value) -> {
-            if (value.equals(planned.get(key))) {
+            if (value.equals(plannedSettings.get(key))) {
                 result.recordDeliberateChange(key, value);
             }
         });

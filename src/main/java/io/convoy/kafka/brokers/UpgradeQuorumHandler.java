@@ -17,12 +17,12 @@ import java.time.Duration;
 @Singleton
 class UpgradeQuorumHandler implements StatelessHandler<UpgradeQuorum> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_DELAY = Duration.ofSeconds(2);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    UpgradeQuorumHandler(KafkaConnections links) {
-        this.links = links;
+    UpgradeQuorumHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -32,18 +32,18 @@ class UpgradeQuorumHandler implements StatelessHandler<UpgradeQuorum> {
 
     @Override
     public Outcome advance(UpgradeQuorum step, StepContext context) {
-        LiveCluster live = links.to(context.cluster());
-        return live.quorum()
-                .map(quorum -> advance(live, quorum))
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        return liveCluster.readQuorum()
+                .map(quorum -> upgradeIfStatic(liveCluster, quorum))
                 .orElseGet(() ->
                         Outcome.giveUp("The cluster keeps its metadata in ZooKeeper and has no quorum of its own"));
     }
 
-    private static Outcome advance(LiveCluster live, Quorum quorum) {
+    private static Outcome upgradeIfStatic(LiveCluster liveCluster, Quorum quorum) {
         if (!quorum.isStatic()) {
             return Outcome.done("The voters " + quorum.voterIds() + " have directory ids, so the quorum is dynamic");
         }
-        live.upgradeQuorum();
-        return Outcome.waiting("Convoy has asked the quorum to become dynamic", SOON);
+        liveCluster.upgradeQuorum();
+        return Outcome.waiting("Convoy has asked the quorum to become dynamic", POLL_DELAY);
     }
 }

@@ -20,48 +20,48 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 public final class AccessAdmin {
 
     private final Admin admin;
-    private final KafkaLook.Answers answers;
+    private final ClusterStateReader.FutureAwaiter awaiter;
 
-    AccessAdmin(Admin admin, KafkaLook.Answers answers) {
+    AccessAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         this.admin = admin;
-        this.answers = answers;
+        this.awaiter = awaiter;
     }
 
-    public AccessRules rules() {
-        List<String> untold = new ArrayList<>();
-        Map<ClientQuotaEntity, Map<String, Double>> quotas = told(
+    public AccessRules readRules() {
+        List<String> unsupported = new ArrayList<>();
+        Map<ClientQuotaEntity, Map<String, Double>> quotas = readIfSupported(
                 "quotas",
-                untold,
-                () -> answers.of(
+                unsupported,
+                () -> awaiter.await(
                         admin.describeClientQuotas(ClientQuotaFilter.all()).entities(), "asking for quotas"));
-        Set<String> users = told(
+        Set<String> users = readIfSupported(
                         "SCRAM users",
-                        untold,
-                        () -> answers.of(admin.describeUserScramCredentials().all(), "asking for users"))
+                        unsupported,
+                        () -> awaiter.await(admin.describeUserScramCredentials().all(), "asking for users"))
                 .keySet();
-        return new AccessRules(acls(), quotas, users, untold);
+        return new AccessRules(readAcls(), quotas, users, unsupported);
     }
 
     /**
      * Runs the request, or records the feature as unsupported and returns an empty map. Brokers describe quotas from
      * 2.6 on and SCRAM users from 2.7 on, or from 3.5 on with KRaft.
      */
-    static <K, V> Map<K, V> told(String what, List<String> untold, Supplier<Map<K, V>> question) {
+    static <K, V> Map<K, V> readIfSupported(String featureName, List<String> unsupported, Supplier<Map<K, V>> request) {
         try {
-            return question.get();
+            return request.get();
         } catch (UnreachableKafkaException e) {
             if (e.getCause() instanceof UnsupportedVersionException) {
-                untold.add(what);
+                unsupported.add(featureName);
                 return Map.of();
             }
             throw e;
         }
     }
 
-    private Optional<Set<AclBinding>> acls() {
+    private Optional<Set<AclBinding>> readAcls() {
         try {
             return Optional.of(Set.copyOf(
-                    answers.of(admin.describeAcls(AclBindingFilter.ANY).values(), "asking for ACLs")));
+                    awaiter.await(admin.describeAcls(AclBindingFilter.ANY).values(), "asking for ACLs")));
         } catch (UnreachableKafkaException e) {
             if (e.getCause() instanceof SecurityDisabledException) {
                 return Optional.empty();
@@ -71,17 +71,17 @@ public final class AccessAdmin {
     }
 
     public void addAcls(Collection<AclBinding> acls) {
-        answers.of(admin.createAcls(acls).all(), "adding " + acls.size() + " ACLs");
+        awaiter.await(admin.createAcls(acls).all(), "adding " + acls.size() + " ACLs");
     }
 
     /** Sets the given quota values. Quota keys that are not given stay unchanged. */
     public void setQuotas(Map<ClientQuotaEntity, Map<String, Double>> quotas) {
-        answers.of(
+        awaiter.await(
                 admin.alterClientQuotas(quotas.entrySet().stream()
                                 .map(quota -> new ClientQuotaAlteration(
                                         quota.getKey(),
                                         quota.getValue().entrySet().stream()
-                                                .map(key -> new ClientQuotaAlteration.Op(key.getKey(), key.getValue()))
+                                                .map(entry -> new ClientQuotaAlteration.Op(entry.getKey(), entry.getValue()))
                                                 .toList()))
                                 .toList())
                         .all(),

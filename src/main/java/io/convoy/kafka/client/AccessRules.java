@@ -25,15 +25,15 @@ public record AccessRules(
         Optional<Set<AclBinding>> acls,
         Map<ClientQuotaEntity, Map<String, Double>> quotas,
         Set<String> users,
-        List<String> untold) {
+        List<String> unsupported) {
 
-    private static final Set<AclOperation> READING = Set.of(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.ALL);
+    private static final Set<AclOperation> READ_OPERATIONS = Set.of(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.ALL);
 
     public AccessRules {
         acls = acls.map(Set::copyOf);
         quotas = Map.copyOf(quotas);
         users = Set.copyOf(users);
-        untold = List.copyOf(untold);
+        unsupported = List.copyOf(unsupported);
     }
 
     /** Creates the rules of a cluster that can describe all of these features. */
@@ -46,28 +46,28 @@ public record AccessRules(
      * Returns these rules with each read ACL on a topic, allowing or denying, duplicated for the topic's mirrored copy,
      * whose name has the given prefix.
      */
-    public AccessRules withCopies(String prefix) {
+    public AccessRules withMirroredTopicAcls(String prefix) {
         return prefix.isEmpty()
                 ? this
                 : new AccessRules(
-                        acls.map(known -> Stream.concat(
-                                        known.stream(),
-                                        known.stream()
-                                                .filter(AccessRules::isForReaders)
-                                                .map(acl -> ofCopy(acl, prefix)))
+                        acls.map(existing -> Stream.concat(
+                                        existing.stream(),
+                                        existing.stream()
+                                                .filter(AccessRules::isTopicReadAcl)
+                                                .map(acl -> prefixTopic(acl, prefix)))
                                 .collect(Collectors.toSet())),
                         quotas,
                         users,
-                        untold);
+                        unsupported);
     }
 
-    private static boolean isForReaders(AclBinding acl) {
+    private static boolean isTopicReadAcl(AclBinding acl) {
         return acl.pattern().resourceType() == ResourceType.TOPIC
                 && !acl.pattern().name().equals(ResourcePattern.WILDCARD_RESOURCE)
-                && READING.contains(acl.entry().operation());
+                && READ_OPERATIONS.contains(acl.entry().operation());
     }
 
-    private static AclBinding ofCopy(AclBinding acl, String prefix) {
+    private static AclBinding prefixTopic(AclBinding acl, String prefix) {
         ResourcePattern topic = acl.pattern();
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, prefix + topic.name(), topic.patternType()), acl.entry());

@@ -1,6 +1,6 @@
 package io.convoy.kafka.client;
 
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,27 +25,27 @@ final class BrokerConfigReader {
     private static final String PROTOCOL_VERSION = "inter.broker.protocol.version";
 
     private final Admin admin;
-    private final KafkaLook.Answers answers;
+    private final ClusterStateReader.FutureAwaiter awaiter;
 
-    BrokerConfigReader(Admin admin, KafkaLook.Answers answers) {
+    BrokerConfigReader(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         this.admin = admin;
-        this.answers = answers;
+        this.awaiter = awaiter;
     }
 
-    Map<BrokerId, BrokerFile> read(Collection<BrokerId> brokers) {
+    Map<BrokerId, BrokerConfiguration> readBrokerFiles(Collection<BrokerId> brokers) {
         List<ConfigResource> resources = brokers.stream()
                 .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.toString()))
                 .toList();
         DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
-        Map<BrokerId, BrokerFile> files = new TreeMap<>();
-        answers.of(
+        Map<BrokerId, BrokerConfiguration> files = new TreeMap<>();
+        awaiter.await(
                         admin.describeConfigs(resources, options).all(),
                         "describing the configuration of brokers " + brokers)
-                .forEach((broker, config) -> files.put(new BrokerId(Integer.parseInt(broker.name())), file(config)));
+                .forEach((broker, config) -> files.put(new BrokerId(Integer.parseInt(broker.name())), toBrokerFile(config)));
         return files;
     }
 
-    private static BrokerFile file(Config config) {
+    private static BrokerConfiguration toBrokerFile(Config config) {
         Map<String, String> settings = new HashMap<>();
         Map<String, String> effective = new HashMap<>();
         Map<String, String> clusterWide = new HashMap<>();
@@ -62,14 +62,14 @@ final class BrokerConfigReader {
                 continue;
             }
             effective.put(entry.name(), Objects.requireNonNullElse(entry.value(), ""));
-            value(entry, ConfigSource.DYNAMIC_BROKER_CONFIG)
-                    .or(() -> value(entry, ConfigSource.STATIC_BROKER_CONFIG))
+            findValue(entry, ConfigSource.DYNAMIC_BROKER_CONFIG)
+                    .or(() -> findValue(entry, ConfigSource.STATIC_BROKER_CONFIG))
                     .ifPresent(value -> settings.put(entry.name(), value.strip()));
-            value(entry, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)
+            findValue(entry, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)
                     .ifPresent(value -> clusterWide.put(entry.name(), value));
         }
-        return new BrokerFile(
-                settings, secrets, List.of(), new BrokerFile.Running(effective, clusterWide, release(config)));
+        return new BrokerConfiguration(
+                settings, secrets, List.of(), new BrokerConfiguration.RuntimeSettings(effective, clusterWide, findRelease(config)));
     }
 
     /**
@@ -83,9 +83,9 @@ final class BrokerConfigReader {
      * Derives the broker's release from the default of the protocol version, which does not depend on the version that
      * the operator has pinned.
      */
-    private static Optional<String> release(Config config) {
+    private static Optional<String> findRelease(Config config) {
         return Optional.ofNullable(config.get(PROTOCOL_VERSION))
-                .flatMap(entry -> value(entry, ConfigSource.DEFAULT_CONFIG))
+                .flatMap(entry -> findValue(entry, ConfigSource.DEFAULT_CONFIG))
                 .map(version -> version.replaceFirst("-.*", ""));
     }
 
@@ -93,19 +93,19 @@ final class BrokerConfigReader {
      * Returns the entry's value from the given source. The synonyms decide if there are any, because an entry's own
      * source is that of its first synonym, which may be another key.
      */
-    private static Optional<String> value(ConfigEntry entry, ConfigSource source) {
+    private static Optional<String> findValue(ConfigEntry entry, ConfigSource source) {
         return entry.synonyms().isEmpty()
                 ? Optional.ofNullable(entry.value()).filter(value -> entry.source() == source)
-                : synonym(entry, source).map(ConfigSynonym::value);
+                : findSynonym(entry, source).map(ConfigSynonym::value);
     }
 
     private static boolean isSet(ConfigEntry entry, ConfigSource source) {
         return entry.synonyms().isEmpty()
                 ? entry.source() == source
-                : synonym(entry, source).isPresent();
+                : findSynonym(entry, source).isPresent();
     }
 
-    private static Optional<ConfigSynonym> synonym(ConfigEntry entry, ConfigSource source) {
+    private static Optional<ConfigSynonym> findSynonym(ConfigEntry entry, ConfigSource source) {
         return entry.synonyms().stream()
                 .filter(synonym -> synonym.source() == source && synonym.name().equals(entry.name()))
                 .findFirst();

@@ -19,7 +19,7 @@ import org.apache.kafka.common.config.SslConfigs;
  */
 public final class ClientSettings {
 
-    private static final String MODULES = "org.apache.kafka.common.security.";
+    private static final String SECURITY_PACKAGE = "org.apache.kafka.common.security.";
 
     private final Map<String, String> environment;
 
@@ -37,30 +37,30 @@ public final class ClientSettings {
      *
      * @throws KafkaAccessException if a secret cannot be read or a store cannot be opened
      */
-    public Map<String, Object> of(KafkaConnection way) {
-        KafkaSecurity security = way.security();
+    public Map<String, Object> buildProperties(KafkaConnection connection) {
+        KafkaSecurity security = connection.security();
         Map<String, Object> settings = new HashMap<>();
-        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, way.bootstrap());
+        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, connection.bootstrap());
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, KafkaConnections.CLIENT_ID);
         settings.put(
                 CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
                 security.protocol().name());
         security.mechanism().ifPresent(mechanism -> {
             settings.put(SaslConfigs.SASL_MECHANISM, mechanism.toString());
-            settings.put(SaslConfigs.SASL_JAAS_CONFIG, login(way, mechanism));
+            settings.put(SaslConfigs.SASL_JAAS_CONFIG, buildJaasConfig(connection, mechanism));
         });
-        StoreFiles stores = new StoreFiles(way, (key, reference) -> secret(way, key, reference));
+        KeyStoreChecker stores = new KeyStoreChecker(connection, (key, reference) -> readSecret(connection, key, reference));
         security.trustStore().ifPresent(store -> {
-            StoreFiles.Opened trust = stores.open("trustStore", store);
+            KeyStoreChecker.CheckedStore trustStore = stores.checkStore("trustStore", store);
             settings.put(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, store.path());
-            settings.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, trust.type());
-            trust.password().ifPresent(password -> settings.put(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, password));
+            settings.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, trustStore.type());
+            trustStore.password().ifPresent(password -> settings.put(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, password));
         });
         security.keyStore().ifPresent(store -> {
-            StoreFiles.Opened keys = stores.open("keyStore", store);
+            KeyStoreChecker.CheckedStore keyStore = stores.checkStore("keyStore", store);
             settings.put(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG, store.path());
-            settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, keys.type());
-            keys.password().ifPresent(password -> settings.putAll(keyPasswords(keys, password)));
+            settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, keyStore.type());
+            keyStore.password().ifPresent(password -> settings.putAll(keyPasswords(keyStore, password)));
         });
         return settings;
     }
@@ -69,8 +69,8 @@ public final class ClientSettings {
      * Returns the password properties for a key store. A PEM file has no store password, but the key in it may have
      * one.
      */
-    private static Map<String, Object> keyPasswords(StoreFiles.Opened keys, String password) {
-        return keys.isPem()
+    private static Map<String, Object> keyPasswords(KeyStoreChecker.CheckedStore keyStore, String password) {
+        return keyStore.isPem()
                 ? Map.of(SslConfigs.SSL_KEY_PASSWORD_CONFIG, password)
                 : Map.of(
                         SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG,
@@ -79,44 +79,44 @@ public final class ClientSettings {
                         password);
     }
 
-    private String login(KafkaConnection way, Mechanism mechanism) {
-        SecretReference reference = way.credentials().orElseThrow(() -> notGiven(way));
-        CredentialsPolicy route = CredentialsPolicy.fromConfig();
-        Arrays.stream(way.bootstrap().split(","))
-                .flatMap(address -> route.findObjection(Endpoint.parse(address).host()).stream())
+    private String buildJaasConfig(KafkaConnection connection, Mechanism mechanism) {
+        SecretReference reference = connection.credentials().orElseThrow(() -> missingCredentials(connection));
+        CredentialsPolicy policy = CredentialsPolicy.fromConfig();
+        Arrays.stream(connection.bootstrap().split(","))
+                .flatMap(address -> policy.findObjection(Endpoint.parse(address).host()).stream())
                 .findFirst()
                 .ifPresent(objection -> {
-                    throw new NotLetInException(objection);
+                    throw new KafkaAccessException(objection);
                 });
-        String login = secret(way, "credentials", reference);
+        String login = readSecret(connection, "credentials", reference);
         int colon = login.indexOf(':');
         if (colon < 1) {
-            throw new NotLetInException(
-                    way.named("credentials", Optional.of(reference)) + " is not of the form user:password");
+            throw new KafkaAccessException(
+                    connection.describeSetting("credentials", Optional.of(reference)) + " is not of the form user:password");
         }
-        return jaas(mechanism, quoted(login.substring(0, colon)), quoted(login.substring(colon + 1)));
+        return formatJaasConfig(mechanism, escape(login.substring(0, colon)), escape(login.substring(colon + 1)));
     }
 
-    private static NotLetInException notGiven(KafkaConnection way) {
-        return new NotLetInException(
-                way.place() + ".securityProtocol needs a login, but " + way.place() + ".credentials is not set");
+    private static KafkaAccessException missingCredentials(KafkaConnection connection) {
+        return new KafkaAccessException(
+                connection.place() + ".securityProtocol needs a login, but " + connection.place() + ".credentials is not set");
     }
 
     /** Formats a login as the value of Kafka's {@code sasl.jaas.config}. */
-    public static String jaas(Mechanism mechanism, String user, String password) {
+    public static String formatJaasConfig(Mechanism mechanism, String user, String password) {
         String module = mechanism == Mechanism.PLAIN ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
-        return MODULES + module + " required username=\"" + user + "\" password=\"" + password + "\";";
+        return SECURITY_PACKAGE + module + " required username=\"" + user + "\" password=\"" + password + "\";";
     }
 
-    private static String quoted(String text) {
+    private static String escape(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"");
     }
 
-    private String secret(KafkaConnection way, String key, SecretReference reference) {
+    private String readSecret(KafkaConnection connection, String key, SecretReference reference) {
         try {
             return reference.read(environment);
         } catch (IllegalStateException e) {
-            throw new NotLetInException(way.named(key, Optional.of(reference)) + " cannot be used: " + e.getMessage());
+            throw new KafkaAccessException(connection.describeSetting(key, Optional.of(reference)) + " cannot be used: " + e.getMessage());
         }
     }
 }

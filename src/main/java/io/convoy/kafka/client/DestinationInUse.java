@@ -10,11 +10,11 @@ public record DestinationInUse() {
 
     private static final String KEY = "kafka/destination-in-use";
 
-    public static void keep(RunNotes notes) {
+    public static void recordIn(RunNotes notes) {
         notes.put(KEY, new DestinationInUse());
     }
 
-    public static boolean isNoted(RunNotes notes) {
+    public static boolean isRecordedIn(RunNotes notes) {
         return notes.find(KEY, DestinationInUse.class).isPresent();
     }
 }

@@ -5,7 +5,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaSecurity;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,27 +28,27 @@ public record KafkaConnection(
      * Returns the settings with the cluster's old addresses followed by its new ones. Only the new ones respond during
      * the last steps of a migration.
      */
-    public static KafkaConnection to(Cluster cluster) {
+    public static KafkaConnection forCluster(Cluster cluster) {
         // A cluster that has been migrated no longer has a target.
-        Stream<String> planned = cluster.target().isPresent() ? newNodes(MovingNodes.of(cluster)) : Stream.empty();
-        Stream<String> all = Stream.concat(contactPoints(cluster.access()), planned);
-        return of(ACCESS, all, cluster.access())
-                .known("cluster " + cluster.name() + ": name access.contactPoints in the inventory");
+        Stream<String> targetAddresses = cluster.target().isPresent() ? listTargetAddresses(MigrationNodes.of(cluster)) : Stream.empty();
+        Stream<String> addresses = Stream.concat(listContactPoints(cluster.access()), targetAddresses);
+        return of(ACCESS, addresses, cluster.access())
+                .requireBootstrap("cluster " + cluster.name() + ": name access.contactPoints in the inventory");
     }
 
     /** Returns the settings for a cluster of which only the access section is known, as during discovery. */
-    public static KafkaConnection to(Access access) {
-        return of(ACCESS, contactPoints(Optional.of(access)), Optional.of(access))
-                .known("this cluster");
+    public static KafkaConnection forAccess(Access access) {
+        return of(ACCESS, listContactPoints(Optional.of(access)), Optional.of(access))
+                .requireBootstrap("this cluster");
     }
 
     /**
      * Returns the settings for one cluster of a two-cluster migration, with only that cluster's addresses. With mixed
      * addresses, either cluster might respond.
      */
-    static KafkaConnection to(Cluster cluster, String datacenter) {
-        return side(MovingNodes.of(cluster), datacenter)
-                .known("the cluster in " + datacenter
+    static KafkaConnection forDatacenter(Cluster cluster, String datacenter) {
+        return forSide(MigrationNodes.of(cluster), datacenter)
+                .requireBootstrap("the cluster in " + datacenter
                         + ": name access.contactPoints, and the addresses of all target nodes, in the inventory");
     }
 
@@ -56,49 +56,49 @@ public record KafkaConnection(
      * Returns the settings for one cluster of a two-cluster migration. The bootstrap list is empty if the inventory
      * names no address.
      */
-    public static KafkaConnection side(MovingNodes nodes, String datacenter) {
-        Optional<Access> source = nodes.cluster().access();
+    public static KafkaConnection forSide(MigrationNodes nodes, String datacenter) {
+        Optional<Access> sourceAccess = nodes.cluster().access();
         if (!datacenter.equals(nodes.destination().name())) {
-            return of(ACCESS, contactPoints(source), source);
+            return of(ACCESS, listContactPoints(sourceAccess), sourceAccess);
         }
-        Optional<Access> own = nodes.cluster().target().flatMap(target -> target.access());
+        Optional<Access> targetAccess = nodes.cluster().target().flatMap(target -> target.access());
         Stream<String> addresses =
-                own.map(Access::contactPoints).orElse(List.of()).isEmpty() ? newNodes(nodes) : contactPoints(own);
-        return own.isPresent() ? of(TARGET_ACCESS, addresses, own) : of(ACCESS, addresses, source);
+                targetAccess.map(Access::contactPoints).orElse(List.of()).isEmpty() ? listTargetAddresses(nodes) : listContactPoints(targetAccess);
+        return targetAccess.isPresent() ? of(TARGET_ACCESS, addresses, targetAccess) : of(ACCESS, addresses, sourceAccess);
     }
 
-    private static KafkaConnection of(String place, Stream<String> addresses, Optional<Access> access) {
+    private static KafkaConnection of(String section, Stream<String> addresses, Optional<Access> access) {
         return new KafkaConnection(
-                place,
+                section,
                 addresses.distinct().collect(Collectors.joining(",")),
                 access.flatMap(Access::credentials),
                 access.flatMap(Access::security).orElse(KafkaSecurity.NONE));
     }
 
-    private static Stream<String> contactPoints(Optional<Access> access) {
+    private static Stream<String> listContactPoints(Optional<Access> access) {
         return access.map(Access::contactPoints).orElse(List.of()).stream().map(Endpoint::toString);
     }
 
-    private static Stream<String> newNodes(MovingNodes nodes) {
-        return nodes.target().stream()
+    private static Stream<String> listTargetAddresses(MigrationNodes nodes) {
+        return nodes.targetNodes().stream()
                 .flatMap(node -> node.address().stream())
-                .map(address -> new Endpoint(address, nodes.port()).toString());
+                .map(address -> new Endpoint(address, nodes.clientPort()).toString());
     }
 
-    private KafkaConnection known(String what) {
+    private KafkaConnection requireBootstrap(String subject) {
         if (bootstrap.isEmpty()) {
-            throw new UnreachableKafkaException("The inventory does not say how to reach " + what);
+            throw new UnreachableKafkaException("The inventory does not say how to reach " + subject);
         }
         return this;
     }
 
     /** Names a key of the inventory section and its secret reference, for use in a message. */
-    String named(String key, Optional<SecretReference> reference) {
-        return reference.map(given -> place + "." + key + " (" + given + ")").orElse("no " + place + "." + key);
+    String describeSetting(String key, Optional<SecretReference> reference) {
+        return reference.map(secret -> place + "." + key + " (" + secret + ")").orElse("no " + place + "." + key);
     }
 
     /** Describes the bootstrap servers and the security protocol, for use in a message. */
-    String asked() {
+    String describeEndpoint() {
         return bootstrap + " in " + security.protocol();
     }
 }

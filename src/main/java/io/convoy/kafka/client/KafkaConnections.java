@@ -27,23 +27,23 @@ public final class KafkaConnections {
     /** The client id by which brokers identify Convoy. */
     public static final String CLIENT_ID = "convoy";
 
-    private static final Duration ANSWER = Duration.ofSeconds(15);
+    private static final Duration API_TIMEOUT = Duration.ofSeconds(15);
 
     /**
      * The timeout for one request, after which another broker is tried. A broker whose controller has just left the
      * quorum may not know the new leader and never replies.
      */
-    private static final Duration ONE_BROKER = Duration.ofSeconds(4);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
     /**
      * The fetch size per broker. It is small because all responses in flight share one memory limit (see {@code
      * docs/decisions}, decision 16).
      */
-    private static final int FETCH_BYTES = 1 << 20;
+    private static final int MAX_FETCH_BYTES = 1 << 20;
 
-    private static final Duration CLOSE = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Map<String, Link> links = new ConcurrentHashMap<>();
+    private final Map<String, CachedClient> clients = new ConcurrentHashMap<>();
     private final ClientSettings settings;
 
     KafkaConnections() {
@@ -59,102 +59,102 @@ public final class KafkaConnections {
         this.settings = new ClientSettings(environment);
     }
 
-    private record Link(KafkaConnection way, LiveCluster cluster, Admin admin) {}
+    private record CachedClient(KafkaConnection connection, LiveCluster cluster, Admin admin) {}
 
     /** Returns the client for an inventory cluster, connected through any of its old or new addresses. */
-    public LiveCluster to(Cluster cluster) {
-        return link(cluster.name().value(), KafkaConnection.to(cluster)).cluster();
+    public LiveCluster getCluster(Cluster cluster) {
+        return getOrOpen(cluster.name().value(), KafkaConnection.forCluster(cluster)).cluster();
     }
 
     /**
      * Returns the topic and group operations for an inventory cluster, on the same connection as {@link #getCluster}.
      */
-    public ClusterEndpointAdmin whole(Cluster cluster) {
-        return endpoint(link(cluster.name().value(), KafkaConnection.to(cluster)));
+    public TopicAndGroupAdmin getTopicAdmin(Cluster cluster) {
+        return toTopicAdmin(getOrOpen(cluster.name().value(), KafkaConnection.forCluster(cluster)));
     }
 
     /**
      * Returns the topic and group operations for one side of a two-cluster migration, using only the addresses of that
      * datacenter.
      */
-    public ClusterEndpointAdmin side(Cluster cluster, String datacenter) {
-        return endpoint(link(cluster.name() + " " + datacenter, KafkaConnection.to(cluster, datacenter)));
+    public TopicAndGroupAdmin getTopicAdminForSide(Cluster cluster, String datacenter) {
+        return toTopicAdmin(getOrOpen(cluster.name() + " " + datacenter, KafkaConnection.forDatacenter(cluster, datacenter)));
     }
 
-    private ClusterEndpointAdmin endpoint(Link link) {
-        return new ClusterEndpointAdmin(link.admin(), link.cluster()::answer, () -> reader(link.way()));
+    private TopicAndGroupAdmin toTopicAdmin(CachedClient client) {
+        return new TopicAndGroupAdmin(client.admin(), client.cluster()::await, () -> createConsumer(client.connection()));
     }
 
     /** Connects to a cluster that is not in the inventory, runs the action, and closes the connection. */
-    public <T> T once(KafkaConnection way, Function<LiveCluster, T> look) {
-        Link link = open(way.place(), way);
+    public <T> T withTemporaryConnection(KafkaConnection connection, Function<LiveCluster, T> action) {
+        CachedClient client = openClient(connection.place(), connection);
         try {
-            return look.apply(link.cluster());
+            return action.apply(client.cluster());
         } finally {
-            link.admin().close(CLOSE);
+            client.admin().close(CLOSE_TIMEOUT);
         }
     }
 
-    private Link link(String of, KafkaConnection way) {
-        return links.compute(of, (name, known) -> {
-            if (known != null && known.way().equals(way)) {
-                return known;
+    private CachedClient getOrOpen(String cacheKey, KafkaConnection connection) {
+        return clients.compute(cacheKey, (key, cached) -> {
+            if (cached != null && cached.connection().equals(connection)) {
+                return cached;
             }
-            if (known != null) {
-                known.admin().close(CLOSE);
+            if (cached != null) {
+                cached.admin().close(CLOSE_TIMEOUT);
             }
-            return open(name, way);
+            return openClient(key, connection);
         });
     }
 
-    private Consumer<byte[], byte[]> reader(KafkaConnection way) {
-        Map<String, Object> all = settings.of(way);
-        all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-        all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        all.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
-        return made(way, () -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+    private Consumer<byte[], byte[]> createConsumer(KafkaConnection connection) {
+        Map<String, Object> properties = settings.buildProperties(connection);
+        properties.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        properties.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        properties.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, MAX_FETCH_BYTES);
+        return createClient(connection, () -> new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
     /** Creates a producer that uses {@code acks=all} and gives up on a record after 30 seconds. */
-    public Producer<byte[], byte[]> producer(KafkaConnection way) {
-        Map<String, Object> all = settings.of(way);
-        all.put(ProducerConfig.ACKS_CONFIG, "all");
-        all.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
-        all.put(ProducerConfig.LINGER_MS_CONFIG, 0);
-        all.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (int) CLOSE.toMillis());
-        all.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) ANSWER.toMillis());
-        all.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * (int) ANSWER.toMillis());
-        return made(way, () -> new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer()));
+    public Producer<byte[], byte[]> createProducer(KafkaConnection connection) {
+        Map<String, Object> properties = settings.buildProperties(connection);
+        properties.put(ProducerConfig.ACKS_CONFIG, "all");
+        properties.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
+        properties.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        properties.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (int) CLOSE_TIMEOUT.toMillis());
+        properties.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) API_TIMEOUT.toMillis());
+        properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * (int) API_TIMEOUT.toMillis());
+        return createClient(connection, () -> new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
-    private Link open(String of, KafkaConnection way) {
-        Map<String, Object> all = settings.of(way);
-        all.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) ONE_BROKER.toMillis());
-        all.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) ANSWER.toMillis());
-        Admin admin = made(way, () -> Admin.create(all));
-        return new Link(way, new LiveCluster(admin, ANSWER, new Refusals(way, () -> letGo(of, admin))), admin);
+    private CachedClient openClient(String cacheKey, KafkaConnection connection) {
+        Map<String, Object> properties = settings.buildProperties(connection);
+        properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) REQUEST_TIMEOUT.toMillis());
+        properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) API_TIMEOUT.toMillis());
+        Admin admin = createClient(connection, () -> Admin.create(properties));
+        return new CachedClient(connection, new LiveCluster(admin, API_TIMEOUT, new KafkaErrorTranslator(connection, () -> evict(cacheKey, admin))), admin);
     }
 
-    private static <T> T made(KafkaConnection way, Supplier<T> client) {
+    private static <T> T createClient(KafkaConnection connection, Supplier<T> factory) {
         try {
-            return client.get();
+            return factory.get();
         } catch (KafkaException e) {
             // The cause is dropped, because its message might quote a secret from the client's configuration.
-            throw new NotLetInException("Convoy cannot create a Kafka client from the inventory's '" + way.place()
-                    + "' for " + way.asked());
+            throw new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '" + connection.place()
+                    + "' for " + connection.describeEndpoint());
         }
     }
 
     /** Closes the admin client and removes it from the cache, so that the next caller gets a new connection. */
-    private void letGo(String of, Admin admin) {
-        links.computeIfPresent(of, (name, known) -> known.admin() == admin ? null : known);
+    private void evict(String cacheKey, Admin admin) {
+        clients.computeIfPresent(cacheKey, (key, cached) -> cached.admin() == admin ? null : cached);
         admin.close(Duration.ZERO);
     }
 
     @PreDestroy
     void close() {
-        links.values().forEach(link -> link.admin().close(CLOSE));
+        clients.values().forEach(client -> client.admin().close(CLOSE_TIMEOUT));
     }
 }

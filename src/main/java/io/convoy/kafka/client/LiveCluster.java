@@ -2,7 +2,7 @@ package io.convoy.kafka.client;
 
 import io.convoy.base.DurationText;
 import io.convoy.kafka.model.Assignment;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.LiveBrokers;
@@ -40,78 +40,78 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 public final class LiveCluster {
 
     private final Admin admin;
-    private final Duration patience;
-    private final Refusals refusals;
+    private final Duration timeout;
+    private final KafkaErrorTranslator errorTranslator;
 
-    LiveCluster(Admin admin, Duration patience, Refusals refusals) {
+    LiveCluster(Admin admin, Duration timeout, KafkaErrorTranslator errorTranslator) {
         this.admin = admin;
-        this.patience = patience;
-        this.refusals = refusals;
+        this.timeout = timeout;
+        this.errorTranslator = errorTranslator;
     }
 
-    public KafkaView look() {
-        return new KafkaLook(admin, this::answer).view();
+    public KafkaView readState() {
+        return new ClusterStateReader(admin, this::await).readState();
     }
 
     /**
      * Refreshes the given topics and all running reassignments in a previous snapshot. The other partitions are left as
      * they were.
      */
-    public KafkaView lookAgain(KafkaView before, Set<String> topics) {
-        return new KafkaLook(admin, this::answer).again(before, topics);
+    public KafkaView refreshState(KafkaView previous, Set<String> topics) {
+        return new ClusterStateReader(admin, this::await).refreshState(previous, topics);
     }
 
     /**
      * Lists the live brokers. Unlike {@link #readState()}, it sends no request to each broker, so it does not wait for
      * one that has just died.
      */
-    public LiveBrokers brokers() {
-        return new KafkaLook(admin, this::answer).brokers();
+    public LiveBrokers readLiveBrokers() {
+        return new ClusterStateReader(admin, this::await).readLiveBrokers();
     }
 
     /** Returns the ids of all registered brokers, alive or not. Before Kafka 4.0, only the live ones can be listed. */
-    public Set<Integer> registered() {
-        return new KafkaLook(admin, this::answer).registered();
+    public Set<Integer> readRegisteredBrokerIds() {
+        return new ClusterStateReader(admin, this::await).readRegisteredBrokerIds();
     }
 
     /** Counts the current and pending replicas of each broker, including brokers that are down. */
-    public Map<BrokerId, Long> replicas() {
-        return new KafkaLook(admin, this::answer).replicas();
+    public Map<BrokerId, Long> countReplicasByBroker() {
+        return new ClusterStateReader(admin, this::await).countReplicasByBroker();
     }
 
     /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */
-    public Optional<Quorum> quorum() {
-        return new KafkaLook(admin, this::answer).quorum();
+    public Optional<Quorum> readQuorum() {
+        return new ClusterStateReader(admin, this::await).readQuorum();
     }
 
     /** Applies a function to this cluster's admin client, for example {@code withAdmin(AclReader::new)}. */
-    public <T> T through(BiFunction<Admin, KafkaLook.Answers, T> asker) {
-        return asker.apply(admin, this::answer);
+    public <T> T withAdmin(BiFunction<Admin, ClusterStateReader.FutureAwaiter, T> function) {
+        return function.apply(admin, this::await);
     }
 
     /** Estimates each partition's write rate and counts its consumers. */
-    public Traffic traffic(KafkaView view, Instant now) {
-        return new TrafficLook(admin, this::answer).traffic(view, now);
+    public Traffic readTraffic(KafkaView view, Instant now) {
+        return new TrafficReader(admin, this::await).readTraffic(view, now);
     }
 
     /** Starts a reassignment to the given replicas. The controller carries it out asynchronously. */
-    public void reassign(Assignment assignment) {
-        Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = assignment.replicas().entrySet().stream()
+    public void reassignPartitions(Assignment assignment) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments = assignment.replicas().entrySet().stream()
                 .collect(Collectors.toMap(
-                        entry -> partition(entry.getKey()), entry -> Optional.of(reassignment(entry.getValue()))));
-        answer(admin.alterPartitionReassignments(wanted).all(), "reassigning " + wanted.keySet());
+                        entry -> toTopicPartition(entry.getKey()), entry -> Optional.of(toReassignment(entry.getValue()))));
+        await(admin.alterPartitionReassignments(reassignments).all(), "reassigning " + reassignments.keySet());
     }
 
     /**
      * Cancels the reassignments of these partitions, which keep their previous replicas. A reassignment that has just
      * ended is ignored.
      */
-    public void cancel(Collection<PartitionId> partitions) {
-        Map<TopicPartition, Optional<NewPartitionReassignment>> none =
-                partitions.stream().collect(Collectors.toMap(LiveCluster::partition, partition -> Optional.empty()));
-        admin.alterPartitionReassignments(none).values().forEach((partition, future) -> {
+    public void cancelReassignments(Collection<PartitionId> partitions) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations =
+                partitions.stream().collect(Collectors.toMap(LiveCluster::toTopicPartition, partition -> Optional.empty()));
+        admin.alterPartitionReassignments(cancellations).values().forEach((partition, future) -> {
             try {
-                answer(future, "cancelling the reassignment of " + partition);
+                await(future, "cancelling the reassignment of " + partition);
             } catch (UnreachableKafkaException e) {
                 if (!(e.getCause() instanceof NoReassignmentInProgressException)) {
                     throw e;
@@ -121,11 +121,11 @@ public final class LiveCluster {
     }
 
     /** Runs a preferred-leader election; partitions that need none are ignored. */
-    public void electPreferred(Collection<PartitionId> partitions) {
-        Set<TopicPartition> wanted =
-                partitions.stream().map(LiveCluster::partition).collect(Collectors.toSet());
+    public void electPreferredLeaders(Collection<PartitionId> partitions) {
+        Set<TopicPartition> topicPartitions =
+                partitions.stream().map(LiveCluster::toTopicPartition).collect(Collectors.toSet());
         Map<TopicPartition, Optional<Throwable>> results =
-                answer(admin.electLeaders(ElectionType.PREFERRED, wanted).partitions(), "electing leaders");
+                await(admin.electLeaders(ElectionType.PREFERRED, topicPartitions).partitions(), "electing leaders");
         results.forEach(
                 (partition, failure) -> failure.filter(thrown -> !(thrown instanceof ElectionNotNeededException))
                         .ifPresent(thrown -> {
@@ -136,7 +136,7 @@ public final class LiveCluster {
 
     /** Requests the upgrade to a dynamic quorum, whose voters can be changed at runtime. */
     public void upgradeQuorum() {
-        answer(
+        await(
                 admin.updateFeatures(
                                 Map.of(
                                         "kraft.version",
@@ -146,56 +146,56 @@ public final class LiveCluster {
                 "making the quorum dynamic");
     }
 
-    public void addVoter(Quorum.Learner learner, Set<RaftVoterEndpoint> endpoints) {
-        answer(admin.addRaftVoter(learner.id(), learner.directory(), endpoints).all(), "adding voter " + learner.id());
+    public void addVoter(Quorum.QuorumReplica observer, Set<RaftVoterEndpoint> endpoints) {
+        await(admin.addRaftVoter(observer.id(), observer.directoryId(), endpoints).all(), "adding voter " + observer.id());
     }
 
-    public void removeVoter(Quorum.Learner voter) {
-        answer(admin.removeRaftVoter(voter.id(), voter.directory()).all(), "removing voter " + voter.id());
+    public void removeVoter(Quorum.QuorumReplica voter) {
+        await(admin.removeRaftVoter(voter.id(), voter.directoryId()).all(), "removing voter " + voter.id());
     }
 
     /** Reads the configuration of each of these brokers. */
-    public Map<BrokerId, BrokerFile> brokerFiles(Collection<BrokerId> brokers) {
-        return new BrokerConfigReader(admin, this::answer).read(brokers);
+    public Map<BrokerId, BrokerConfiguration> readBrokerFiles(Collection<BrokerId> brokers) {
+        return new BrokerConfigReader(admin, this::await).readBrokerFiles(brokers);
     }
 
-    public BrokerFile brokerFile(BrokerId broker) {
-        return BrokerFile.ofFirst(brokerFiles(List.of(broker)));
+    public BrokerConfiguration readBrokerFile(BrokerId broker) {
+        return BrokerConfiguration.ofFirstBroker(readBrokerFiles(List.of(broker)));
     }
 
     /** Unregisters a broker that has stopped permanently. With ZooKeeper this has already happened automatically. */
-    public void unregister(BrokerId broker) {
+    public void unregisterBroker(BrokerId broker) {
         try {
-            answer(admin.unregisterBroker(broker.value()).all(), "unregistering broker " + broker);
+            await(admin.unregisterBroker(broker.value()).all(), "unregistering broker " + broker);
         } catch (UnreachableKafkaException e) {
-            boolean isForgotten = e.getCause() instanceof BrokerIdNotRegisteredException
+            boolean needsNoUnregistration = e.getCause() instanceof BrokerIdNotRegisteredException
                     || e.getCause() instanceof UnsupportedVersionException;
-            if (!isForgotten) {
+            if (!needsNoUnregistration) {
                 throw e;
             }
         }
     }
 
-    private static TopicPartition partition(PartitionId id) {
+    private static TopicPartition toTopicPartition(PartitionId id) {
         return new TopicPartition(id.topic(), id.partition());
     }
 
-    private static NewPartitionReassignment reassignment(List<BrokerId> brokers) {
+    private static NewPartitionReassignment toReassignment(List<BrokerId> brokers) {
         return new NewPartitionReassignment(
                 brokers.stream().map(BrokerId::value).toList());
     }
 
-    <T> T answer(KafkaFuture<T> future, String doing) {
+    <T> T await(KafkaFuture<T> future, String action) {
         try {
-            return future.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UnreachableKafkaException("Interrupted while " + doing);
+            throw new UnreachableKafkaException("Interrupted while " + action);
         } catch (ExecutionException e) {
-            throw refusals.of(doing, e.getCause() == null ? e : e.getCause());
+            throw errorTranslator.translate(action, e.getCause() == null ? e : e.getCause());
         } catch (TimeoutException e) {
-            throw new UnreachableKafkaException("Kafka gave no answer within " + DurationText.format(patience) + " to "
-                    + doing + ", " + refusals.asked());
+            throw new UnreachableKafkaException("Kafka gave no answer within " + DurationText.format(timeout) + " to "
+                    + action + ", " + errorTranslator.describeEndpoint());
         }
     }
 }

@@ -6,5 +6,5 @@ import io.convoy.kafka.model.PartitionId;
 public interface LogReader {
 
     /** Returns whether a consumer would receive no record between the two offsets. */
-    boolean isReadTo(PartitionId partition, long from, long end);
+    boolean hasNoRecordsBetween(PartitionId partition, long fromOffset, long endOffset);
 }

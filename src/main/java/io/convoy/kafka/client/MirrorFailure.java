@@ -21,47 +21,47 @@ import org.jspecify.annotations.Nullable;
  * @param reason the root cause, without the stack trace
  * @param failedAt when it failed
  */
-public record MirrorFailure(String task, String worker, String reason, Instant since) {
+public record MirrorFailure(String task, String worker, String reason, Instant failedAt) {
 
-    private static final String CAUSE = "Caused by: ";
-    private static final int LONGEST = 300;
+    private static final String CAUSE_PREFIX = "Caused by: ";
+    private static final int MAX_REASON_LENGTH = 300;
 
     /** Returns the topic in the target cluster in which Kafka Connect stores the status of each task and connector. */
-    static String topic(String source) {
-        return "mm2-status." + source + ".internal";
+    static String statusTopic(String sourceAlias) {
+        return "mm2-status." + sourceAlias + ".internal";
     }
 
     /** Replays the status topic and retains the tasks and connectors whose latest status is a failure. */
-    static final class Reading {
+    static final class StatusCollector {
 
         private static final ObjectMapper JSON = new ObjectMapper();
 
-        private final Map<String, MirrorFailure> failed = new TreeMap<>();
+        private final Map<String, MirrorFailure> failuresByTask = new TreeMap<>();
 
         /**
          * Applies one status record, with a key such as {@code status-task-MirrorSourceConnector-0} and a value such as
          * {@code {"state":"FAILED","trace":…}}.
          */
-        void add(ConsumerRecord<byte[], byte @Nullable []> written) {
-            String part =
-                    new String(written.key(), StandardCharsets.UTF_8).replaceFirst("^status-(task|connector)-", "");
-            byte[] value = written.value();
-            JsonNode status = value == null ? JSON.missingNode() : parsed(value);
+        void add(ConsumerRecord<byte[], byte @Nullable []> statusRecord) {
+            String taskName =
+                    new String(statusRecord.key(), StandardCharsets.UTF_8).replaceFirst("^status-(task|connector)-", "");
+            byte[] value = statusRecord.value();
+            JsonNode status = value == null ? JSON.missingNode() : parseJson(value);
             if (status.path("state").asText().equals("FAILED")) {
-                Instant since = Instant.ofEpochMilli(written.timestamp());
-                failed.put(
-                        part,
+                Instant failedAt = Instant.ofEpochMilli(statusRecord.timestamp());
+                failuresByTask.put(
+                        taskName,
                         new MirrorFailure(
-                                part,
+                                taskName,
                                 status.path("worker_id").asText(),
-                                cause(status.path("trace").asText()),
-                                since));
+                                extractRootCause(status.path("trace").asText()),
+                                failedAt));
             } else {
-                failed.remove(part);
+                failuresByTask.remove(taskName);
             }
         }
 
-        private static JsonNode parsed(byte[] value) {
+        private static JsonNode parseJson(byte[] value) {
             try {
                 return JSON.readTree(value);
             } catch (JsonProcessingException e) {
@@ -71,19 +71,19 @@ public record MirrorFailure(String task, String worker, String reason, Instant s
             }
         }
 
-        private static String cause(String trace) {
-            int last = trace.lastIndexOf(CAUSE);
-            String line = trace.substring(last < 0 ? 0 : last + CAUSE.length())
+        private static String extractRootCause(String trace) {
+            int causeIndex = trace.lastIndexOf(CAUSE_PREFIX);
+            String line = trace.substring(causeIndex < 0 ? 0 : causeIndex + CAUSE_PREFIX.length())
                     .lines()
                     .findFirst()
                     .orElse("no reason given");
-            String named = line.replaceFirst("^(\\w+\\.)+", "");
-            return named.substring(0, Math.min(LONGEST, named.length()));
+            String withoutPackage = line.replaceFirst("^(\\w+\\.)+", "");
+            return withoutPackage.substring(0, Math.min(MAX_REASON_LENGTH, withoutPackage.length()));
         }
 
         /** Returns the most recent failure, if there is one. */
-        Optional<MirrorFailure> latest() {
-            return failed.values().stream().max(Comparator.comparing(MirrorFailure::since));
+        Optional<MirrorFailure> findLatestFailure() {
+            return failuresByTask.values().stream().max(Comparator.comparing(MirrorFailure::failedAt));
         }
     }
 }

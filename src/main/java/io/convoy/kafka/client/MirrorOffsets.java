@@ -17,31 +17,31 @@ public final class MirrorOffsets {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CONNECTOR = "MirrorSourceConnector";
 
-    private final Map<PartitionId, Long> copied = new TreeMap<>();
+    private final Map<PartitionId, Long> copiedOffsets = new TreeMap<>();
 
     /** Returns the name of MirrorMaker's offsets topic in the target cluster. */
-    static String topic(String source) {
-        return "mm2-offsets." + source + ".internal";
+    static String offsetsTopic(String sourceAlias) {
+        return "mm2-offsets." + sourceAlias + ".internal";
     }
 
     /**
      * Applies one record with the key {@code ["MirrorSourceConnector",{"cluster":…,"partition":…,"topic":…}]} and the
      * value {@code {"offset":…}}, which is the last copied offset.
      */
-    void add(ConsumerRecord<byte[], byte @Nullable []> written) {
+    void add(ConsumerRecord<byte[], byte @Nullable []> offsetRecord) {
         try {
-            JsonNode key = JSON.readTree(written.key());
+            JsonNode key = JSON.readTree(offsetRecord.key());
             if (!key.path(0).asText().equals(CONNECTOR)) {
                 return;
             }
             PartitionId partition = new PartitionId(
                     key.path(1).path("topic").asText(),
                     key.path(1).path("partition").asInt());
-            byte[] value = written.value();
+            byte[] value = offsetRecord.value();
             if (value == null) {
-                copied.remove(partition);
+                copiedOffsets.remove(partition);
             } else {
-                copied.put(partition, JSON.readTree(value).path("offset").asLong() + 1);
+                copiedOffsets.put(partition, JSON.readTree(value).path("offset").asLong() + 1);
             }
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("MirrorMaker writes its offsets in an unknown format", e);
@@ -51,7 +51,7 @@ public final class MirrorOffsets {
     }
 
     /** Returns the offset after the last copied record of the partition; empty if nothing was copied. */
-    public Optional<Long> of(PartitionId partition) {
-        return Optional.ofNullable(copied.get(partition));
+    public Optional<Long> findCopiedOffset(PartitionId partition) {
+        return Optional.ofNullable(copiedOffsets.get(partition));
     }
 }

@@ -20,8 +20,8 @@ import org.apache.kafka.common.Uuid;
  */
 public record Quorum(
         int leader,
-        List<Learner> voters,
-        List<Learner> observers,
+        List<QuorumReplica> voters,
+        List<QuorumReplica> observers,
         Set<RaftVoterEndpoint> endpoints,
         Map<Integer, String> hosts,
         Set<Integer> lagging) {
@@ -35,7 +35,7 @@ public record Quorum(
     }
 
     /** Creates a quorum with no lagging voters and unknown hosts. */
-    public Quorum(int leader, List<Learner> voters, List<Learner> observers, Set<RaftVoterEndpoint> endpoints) {
+    public Quorum(int leader, List<QuorumReplica> voters, List<QuorumReplica> observers, Set<RaftVoterEndpoint> endpoints) {
         this(leader, voters, observers, endpoints, Map.of(), Set.of());
     }
 
@@ -43,47 +43,47 @@ public record Quorum(
      * A voter or observer that replicates the metadata log. Its directory id distinguishes it from another node with
      * the same id.
      */
-    public record Learner(int id, Uuid directory) {}
+    public record QuorumReplica(int id, Uuid directoryId) {}
 
-    public Optional<Learner> observer(int id) {
-        return observers.stream().filter(learner -> learner.id() == id).findFirst();
+    public Optional<QuorumReplica> findObserver(int id) {
+        return observers.stream().filter(observer -> observer.id() == id).findFirst();
     }
 
     public List<Integer> voterIds() {
-        return voters.stream().map(Learner::id).sorted().toList();
+        return voters.stream().map(QuorumReplica::id).sorted().toList();
     }
 
     /**
      * Chooses the leaving voter to remove next. A lagging one comes first, because it only weakens the majority, and
      * the active controller comes last.
      */
-    public Optional<Learner> nextToGo(Predicate<Integer> leaving) {
+    public Optional<QuorumReplica> findNextVoterToRemove(Predicate<Integer> isLeaving) {
         return voters.stream()
-                .filter(voter -> leaving.test(voter.id()))
-                .min(Comparator.comparing((Learner voter) -> voter.id() == leader)
+                .filter(voter -> isLeaving.test(voter.id()))
+                .min(Comparator.comparing((QuorumReplica voter) -> voter.id() == leader)
                         .thenComparing(voter -> !lagging.contains(voter.id())));
     }
 
     /** Returns whether the healthy voters other than the given one are a majority of a quorum of the given size. */
-    private boolean decidesWithout(int id, int among) {
-        long well = voterIds().stream()
+    private boolean hasMajorityWithout(int id, int quorumSize) {
+        long healthyVoters = voterIds().stream()
                 .filter(voter -> voter != id && !lagging.contains(voter))
                 .count();
-        return 2 * well > among;
+        return 2 * healthyVoters > quorumSize;
     }
 
     /** Returns whether the quorum keeps its majority if this voter stops. */
-    public boolean canMiss(int id) {
-        return decidesWithout(id, voters.size());
+    public boolean canStopVoter(int id) {
+        return hasMajorityWithout(id, voters.size());
     }
 
     /** Returns whether the quorum keeps its majority if this voter is removed. */
-    public boolean canDismiss(int id) {
-        return decidesWithout(id, voters.size() - 1);
+    public boolean canRemoveVoter(int id) {
+        return hasMajorityWithout(id, voters.size() - 1);
     }
 
     /** Returns whether the voters are fixed in each controller's configuration and cannot be changed at runtime. */
     public boolean isStatic() {
-        return voters.stream().anyMatch(voter -> voter.directory().equals(Uuid.ZERO_UUID));
+        return voters.stream().anyMatch(voter -> voter.directoryId().equals(Uuid.ZERO_UUID));
     }
 }

@@ -17,7 +17,7 @@ public class UnreachableKafkaException extends RuntimeException {
      * Describes the failure for a plan that is made without reading the cluster: the message for the operator if there
      * is one, or else the exception's message.
      */
-    public Optional<String> why() {
+    public Optional<String> describeFailure() {
         return forAPerson().or(() -> Optional.ofNullable(getMessage()));
     }
 

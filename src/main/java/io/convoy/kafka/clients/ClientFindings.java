@@ -1,6 +1,6 @@
 package io.convoy.kafka.clients;
 
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
 
-    private static final int MOST_CLIENTS = 30;
+    private static final int MAX_LISTED_CLIENTS = 30;
     private static final String SUBJECT = "clients";
     private static final String USE_ACKS_ALL = "Have their owners confirm or set acks=all before partitions move.";
 
@@ -29,14 +29,14 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                 Severity.WARNING, SUBJECT, "Convoy could not list the clients: " + reason, "Plan again to see them.");
     }
 
-    List<Finding> listWith(NonIdempotentWrites writes) {
+    List<Finding> listFindingsWithWrites(NonIdempotentWrites writes) {
         List<Finding> findings = new ArrayList<>();
         if (!writes.topics().isEmpty()) {
             findings.add(new Finding(
                     Severity.WARNING,
                     "acks",
                     "Producers without idempotence wrote to these topics in the last hour, and may use acks=1: "
-                            + Objection.names(writes.topics()) + ".",
+                            + MigrationBlocker.abbreviateList(writes.topics()) + ".",
                     USE_ACKS_ALL));
         }
         writes.failure()
@@ -45,19 +45,19 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                         "acks",
                         "Convoy could not search for producers without idempotence: " + reason + ".",
                         "Ask the owners of all producers for their acks setting.")));
-        findings.addAll(list());
+        findings.addAll(listFindings());
         return findings;
     }
 
-    List<Finding> list() {
+    List<Finding> listFindings() {
         List<Finding> clients =
                 Stream.concat(listTransactional(), listConsumers()).toList();
         List<Finding> findings = new ArrayList<>(listLibraries());
-        clients.stream().limit(MOST_CLIENTS).forEach(findings::add);
+        clients.stream().limit(MAX_LISTED_CLIENTS).forEach(findings::add);
         findings.add(new Finding(
                 Severity.NOTE,
                 SUBJECT,
-                (clients.size() > MOST_CLIENTS ? "Only the first " + MOST_CLIENTS + " clients are listed. " : "")
+                (clients.size() > MAX_LISTED_CLIENTS ? "Only the first " + MAX_LISTED_CLIENTS + " clients are listed. " : "")
                         + "Kafka does not name producers without transactions, consumers without a group, or clients that"
                         + " are switched off now."
                         + inventory.failures().stream()
@@ -76,7 +76,7 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                 .filter(library -> movesLeaders && library.hasLeaderAcksByDefault())
                 .toList();
         String connected = "Connected, including the brokers themselves and Convoy: "
-                + ClientInventory.describe(inventory.software()) + ".";
+                + ClientInventory.describeLibraries(inventory.software()) + ".";
         return List.of(
                 risky.isEmpty()
                         ? new Finding(
@@ -87,7 +87,7 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                         : new Finding(
                                 Severity.WARNING,
                                 "client libraries",
-                                connected + " Producers default to acks=1 in " + ClientInventory.describe(risky) + ".",
+                                connected + " Producers default to acks=1 in " + ClientInventory.describeLibraries(risky) + ".",
                                 USE_ACKS_ALL));
     }
 
@@ -121,8 +121,8 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
         return new Finding(
                 Severity.NOTE,
                 "client " + name,
-                "Consumer in group " + Objection.names(groups)
-                        + (topics.isEmpty() ? "" : ", which reads " + Objection.names(topics)) + ".",
+                "Consumer in group " + MigrationBlocker.abbreviateList(groups)
+                        + (topics.isEmpty() ? "" : ", which reads " + MigrationBlocker.abbreviateList(topics)) + ".",
                 movesLeaders
                         ? "Its owner restarts it with the new bootstrap.servers during the cutover."
                         : "Its owner moves it to the new cluster, where its offsets differ, in the phase 'consumers'.");

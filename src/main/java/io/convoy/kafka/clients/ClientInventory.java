@@ -28,10 +28,10 @@ record ClientInventory(
         Map<String, List<GroupMember>> byGroup =
                 members.stream().collect(Collectors.groupingBy(GroupMember::group, TreeMap::new, Collectors.toList()));
         List<String> lines = new ArrayList<>();
-        byGroup.forEach((group, ofGroup) -> lines.add("consumer group " + group + ", "
-                + Plurals.format(ofGroup.size(), "member") + ", reads " + String.join(", ", listTopics(List.of(group)))
+        byGroup.forEach((group, groupMembers) -> lines.add("consumer group " + group + ", "
+                + Plurals.format(groupMembers.size(), "member") + ", reads " + String.join(", ", listTopics(List.of(group)))
                 + ": "
-                + ofGroup.stream()
+                + groupMembers.stream()
                         .map(member -> member.name() + " at " + member.host())
                         .distinct()
                         .sorted()
@@ -50,7 +50,7 @@ record ClientInventory(
                 .toList();
     }
 
-    static String describe(Collection<ClientSoftware> libraries) {
+    static String describeLibraries(Collection<ClientSoftware> libraries) {
         return libraries.stream()
                 .map(ClientSoftware::describe)
                 .distinct()

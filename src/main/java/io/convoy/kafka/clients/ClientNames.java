@@ -12,13 +12,13 @@ public final class ClientNames {
 
     public static final String TYPE = "client";
 
-    private static final String USER = "user=";
-    private static final String NONE = "(none)";
+    private static final String USER_PREFIX = "user=";
+    private static final String NO_CLIENT_ID = "(none)";
 
     private ClientNames() {}
 
     static String ofClientId(String clientId) {
-        return clientId.isEmpty() ? NONE : clientId;
+        return clientId.isEmpty() ? NO_CLIENT_ID : clientId;
     }
 
     /**
@@ -26,7 +26,7 @@ public final class ClientNames {
      * client ids.
      */
     static String ofUser(String user) {
-        return USER + user;
+        return USER_PREFIX + user;
     }
 
     static String ofProducerId(long producerId) {
@@ -45,7 +45,7 @@ public final class ClientNames {
     }
 
     public static boolean isUser(String name) {
-        return name.startsWith(USER);
+        return name.startsWith(USER_PREFIX);
     }
 
     /** Lists the clients that the inventory or an operator has waived. */

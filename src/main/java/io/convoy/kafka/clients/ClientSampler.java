@@ -11,39 +11,39 @@ import java.util.Set;
 /** Reads a cluster's clients for the cutover step and for the check before the retirement. */
 public interface ClientSampler {
 
-    ClientSample sample(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers);
+    ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers);
 
     Set<Integer> listLiveBrokers(Cluster cluster);
 
     /** Finds the topics of producers without idempotence, whose restart leaves no trace. */
     NonIdempotentWrites findNonIdempotentWrites(Cluster cluster, Instant now);
 
-    static ClientSampler of(KafkaConnections connections, BrokerBeans beans) {
+    static ClientSampler of(KafkaConnections connections, BrokerMetricsReader metricsReader) {
         return new ClientSampler() {
             @Override
-            public ClientSample sample(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
-                LiveClients live = connections.to(cluster).through(LiveClients::new);
+            public ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
+                GroupMemberReader memberReader = connections.getCluster(cluster).withAdmin(GroupMemberReader::new);
                 return new ClientSample(
-                        live.listMembers(),
+                        memberReader.listMembers(),
                         withProducers
                                 ? Optional.of(connections
-                                        .to(cluster)
-                                        .through(ProducerReader::new)
-                                        .sample())
+                                        .getCluster(cluster)
+                                        .withAdmin(ProducerReader::new)
+                                        .sampleProducers())
                                 : Optional.empty(),
-                        new RetiringBrokerUsage(cluster, live, beans).sample(oldBrokers));
+                        new RetiringBrokerUsage(cluster, memberReader, metricsReader).sampleRequests(oldBrokers));
             }
 
             @Override
             public Set<Integer> listLiveBrokers(Cluster cluster) {
-                return Set.copyOf(connections.to(cluster).brokers().ids());
+                return Set.copyOf(connections.getCluster(cluster).readLiveBrokers().ids());
             }
 
             @Override
             public NonIdempotentWrites findNonIdempotentWrites(Cluster cluster, Instant now) {
                 return connections
-                        .to(cluster)
-                        .through(ProducerReader::new)
+                        .getCluster(cluster)
+                        .withAdmin(ProducerReader::new)
                         .findNonIdempotentWrites(now)
                         .withoutCanaryOf(cluster);
             }

@@ -2,11 +2,11 @@ package io.convoy.kafka.clients;
 
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.client.LiveGroups;
+import io.convoy.kafka.client.GroupReader;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -25,18 +25,18 @@ import org.apache.kafka.common.TopicPartition;
 public final class ClientSurvey {
 
     private final KafkaConnections connections;
-    private final BrokerBeans beans;
+    private final BrokerMetricsReader metricsReader;
     private final Clock clock;
 
-    public ClientSurvey(KafkaConnections connections, BrokerBeans beans, Clock clock) {
+    public ClientSurvey(KafkaConnections connections, BrokerMetricsReader metricsReader, Clock clock) {
         this.connections = connections;
-        this.beans = beans;
+        this.metricsReader = metricsReader;
         this.clock = clock;
     }
 
     /** Describes each consumer group, with the client ids and hosts of its members, and each transactional producer. */
-    public static List<String> describeClients(ClusterEndpointAdmin source) {
-        return read(source, Set.of(), List.of()).describe();
+    public static List<String> describeClients(TopicAndGroupAdmin source) {
+        return readInventory(source, Set.of(), List.of()).describe();
     }
 
     /**
@@ -46,29 +46,29 @@ public final class ClientSurvey {
      */
     public List<Finding> listFindings(Cluster cluster, boolean movesLeaders) {
         try {
-            ClusterEndpointAdmin source =
-                    connections.side(cluster, MovingNodes.of(cluster).source().name());
+            TopicAndGroupAdmin source =
+                    connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name());
             List<String> failures = new ArrayList<>();
             Set<ClientSoftware> software = readSoftware(cluster, source, failures);
-            ClientFindings findings = new ClientFindings(read(source, software, failures), movesLeaders);
+            ClientFindings findings = new ClientFindings(readInventory(source, software, failures), movesLeaders);
             return movesLeaders
-                    ? findings.listWith(source.through(ProducerReader::new)
+                    ? findings.listFindingsWithWrites(source.withAdmin(ProducerReader::new)
                             .tryFindNonIdempotentWrites(clock.instant())
                             .withoutCanaryOf(cluster))
-                    : findings.list();
+                    : findings.listFindings();
         } catch (UnreachableKafkaException e) {
             return List.of(ClientFindings.ofFailure(String.valueOf(e.getMessage())));
         }
     }
 
-    private static ClientInventory read(
-            ClusterEndpointAdmin source, Set<ClientSoftware> software, List<String> failures) {
+    private static ClientInventory readInventory(
+            TopicAndGroupAdmin source, Set<ClientSoftware> software, List<String> failures) {
         Collection<ConsumerGroupDescription> groups =
-                source.through(LiveGroups::described).values();
+                source.withAdmin(GroupReader::describeConsumerGroups).values();
         return new ClientInventory(
-                LiveClients.listMembers(groups),
+                GroupMemberReader.listMembers(groups),
                 groups.stream().collect(Collectors.toMap(ConsumerGroupDescription::groupId, ClientSurvey::listTopics)),
-                Set.copyOf(source.through(ProducerReader::new)
+                Set.copyOf(source.withAdmin(ProducerReader::new)
                         .listTransactionalIds()
                         .values()),
                 software,
@@ -86,21 +86,21 @@ public final class ClientSurvey {
      * Reads the connected client libraries from the brokers' JMX. It stops at the first broker that does not respond,
      * because each broker would cost a timeout if a firewall blocks JMX.
      */
-    private Set<ClientSoftware> readSoftware(Cluster cluster, ClusterEndpointAdmin source, List<String> failures) {
-        Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::jmx);
+    private Set<ClientSoftware> readSoftware(Cluster cluster, TopicAndGroupAdmin source, List<String> failures) {
+        Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::findJmxSettings);
         Set<ClientSoftware> software = new HashSet<>();
         if (jmx.isEmpty()) {
             failures.add("client libraries, because the inventory names no access.jmx");
             return software;
         }
-        Set<String> running =
-                Set.copyOf(source.through(LiveClients::new).brokers().values());
-        List<String> addresses = MovingNodes.of(cluster).sources().stream()
+        Set<String> liveHosts =
+                Set.copyOf(source.withAdmin(GroupMemberReader::new).readBrokerHosts().values());
+        List<String> addresses = MigrationNodes.of(cluster).sourceNodes().stream()
                 .flatMap(node -> node.address().stream())
-                .filter(running::contains)
+                .filter(liveHosts::contains)
                 .toList();
         try {
-            addresses.forEach(address -> software.addAll(beans.readSoftware(address, jmx.get())));
+            addresses.forEach(address -> software.addAll(metricsReader.readSoftware(address, jmx.get())));
         } catch (UnreachableKafkaException e) {
             failures.add("some or all client libraries, because " + e.getMessage());
         }

@@ -12,7 +12,7 @@ public record GroupMember(String id, String group, String clientId, String host)
     }
 
     /** Returns a key that stays the same when the consumer rejoins its group without a restart. */
-    public String origin() {
+    public String stableKey() {
         return String.join("\n", group, clientId, host);
     }
 

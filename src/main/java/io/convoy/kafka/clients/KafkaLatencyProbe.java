@@ -21,35 +21,35 @@ final class KafkaLatencyProbe implements LatencyProbe {
 
     private static final Logger LOG = Logger.getLogger(KafkaLatencyProbe.class);
 
-    private final KafkaConnections links;
-    private final BrokerBeans beans;
+    private final KafkaConnections connections;
+    private final BrokerMetricsReader metricsReader;
 
-    KafkaLatencyProbe(KafkaConnections links, BrokerBeans beans) {
-        this.links = links;
-        this.beans = beans;
+    KafkaLatencyProbe(KafkaConnections connections, BrokerMetricsReader metricsReader) {
+        this.connections = connections;
+        this.metricsReader = metricsReader;
     }
 
     @Override
     public boolean supportsCluster(Cluster cluster) {
-        return cluster.kind() == ClusterKind.KAFKA && jmx(cluster).isPresent();
+        return cluster.kind() == ClusterKind.KAFKA && findJmxSettings(cluster).isPresent();
     }
 
-    private static Optional<Jmx> jmx(Cluster cluster) {
-        return cluster.access().flatMap(RetiringBrokerUsage::jmx);
+    private static Optional<Jmx> findJmxSettings(Cluster cluster) {
+        return cluster.access().flatMap(RetiringBrokerUsage::findJmxSettings);
     }
 
     @Override
     public Optional<ClientLatency> readLatency(Cluster cluster) {
-        LiveClients live = links.to(cluster).through(LiveClients::new);
-        return jmx(cluster)
-                .flatMap(jmx -> ClientLatency.aggregate(live.brokers().values().parallelStream()
-                        .flatMap(address -> latency(address, jmx))
+        GroupMemberReader memberReader = connections.getCluster(cluster).withAdmin(GroupMemberReader::new);
+        return findJmxSettings(cluster)
+                .flatMap(jmx -> ClientLatency.aggregate(memberReader.readBrokerHosts().values().parallelStream()
+                        .flatMap(address -> tryReadLatency(address, jmx))
                         .toList()));
     }
 
-    private Stream<ClientLatency> latency(String address, Jmx jmx) {
+    private Stream<ClientLatency> tryReadLatency(String address, Jmx jmx) {
         try {
-            return Stream.of(beans.latency(address, jmx));
+            return Stream.of(metricsReader.readLatency(address, jmx));
         } catch (UnreachableKafkaException e) {
             LOG.debugf(e, "The produce latency of the broker at %s cannot be read", address);
             return Stream.empty();

@@ -13,10 +13,10 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 @Singleton
 public class NameClientsHandler implements StatelessHandler<NameClients> {
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    public NameClientsHandler(KafkaConnections links) {
-        this.links = links;
+    public NameClientsHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -26,9 +26,9 @@ public class NameClientsHandler implements StatelessHandler<NameClients> {
 
     @Override
     public Outcome advance(NameClients step, StepContext context) {
-        ClientNaming naming = links.to(context.cluster()).through(ClientNaming::new);
+        ClientMetricsQuota quota = connections.getCluster(context.cluster()).withAdmin(ClientMetricsQuota::new);
         try {
-            naming.set(step.named());
+            quota.setEnabled(step.named());
         } catch (UnreachableKafkaException e) {
             if (e.getCause() instanceof UnsupportedVersionException) {
                 return Outcome.done(
@@ -39,7 +39,7 @@ public class NameClientsHandler implements StatelessHandler<NameClients> {
         }
         return Outcome.done(
                 step.named()
-                        ? "Brokers count requests per client id: " + naming
+                        ? "Brokers count requests per client id: " + quota
                         : "Convoy's quota for its own client id is removed");
     }
 }

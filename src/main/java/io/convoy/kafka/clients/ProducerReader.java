@@ -1,9 +1,9 @@
 package io.convoy.kafka.clients;
 
-import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.ClusterStateReader;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.Batches;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,20 +29,20 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 public final class ProducerReader {
 
     /** The start of the description of a producer for which Kafka knows only the producer id. */
-    public static final String UNNAMED = "producer id ";
+    public static final String PRODUCER_ID_PREFIX = "producer id ";
 
     private static final int PARTITIONS_PER_REQUEST = 5_000;
-    private static final Duration RECENT = Duration.ofHours(1);
+    private static final Duration RECENT_WRITE_WINDOW = Duration.ofHours(1);
 
     private final Admin admin;
-    private final KafkaLook.Answers answers;
+    private final ClusterStateReader.FutureAwaiter awaiter;
 
-    public ProducerReader(Admin admin, KafkaLook.Answers answers) {
+    public ProducerReader(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         this.admin = admin;
-        this.answers = answers;
+        this.awaiter = awaiter;
     }
 
-    ProducerSample sample() {
+    ProducerSample sampleProducers() {
         Map<Long, Map<TopicPartition, ProducerState>> states = new TreeMap<>();
         try {
             for (List<TopicPartition> batch : listPartitionBatches()) {
@@ -53,7 +53,7 @@ public final class ProducerReader {
             }
         } catch (UnreachableKafkaException e) {
             return new ProducerSample(
-                    List.of(), Optional.of(findLastingReason(e).orElseThrow(() -> e)));
+                    List.of(), Optional.of(findPermanentReason(e).orElseThrow(() -> e)));
         }
         Map<Long, String> transactionalIds = listTransactionalIds();
         List<ProducerTrace> traces = states.entrySet().stream()
@@ -70,19 +70,19 @@ public final class ProducerReader {
      * {@code acks=all}, and brokers record nothing else about the acks of a producer.
      */
     NonIdempotentWrites findNonIdempotentWrites(Instant now) {
-        long since = now.minus(RECENT).toEpochMilli();
+        long sinceMillis = now.minus(RECENT_WRITE_WINDOW).toEpochMilli();
         Set<String> topics = new TreeSet<>();
         try {
             for (List<TopicPartition> batch : listPartitionBatches()) {
-                describeProducers(listWrittenSince(batch, since)).forEach((partition, producers) -> {
-                    if (producers.stream().noneMatch(state -> state.lastTimestamp() >= since)) {
+                describeProducers(listWrittenSince(batch, sinceMillis)).forEach((partition, producers) -> {
+                    if (producers.stream().noneMatch(state -> state.lastTimestamp() >= sinceMillis)) {
                         topics.add(partition.topic());
                     }
                 });
             }
         } catch (UnreachableKafkaException e) {
             return new NonIdempotentWrites(
-                    List.copyOf(topics), Optional.of(findLastingReason(e).orElseThrow(() -> e)));
+                    List.copyOf(topics), Optional.of(findPermanentReason(e).orElseThrow(() -> e)));
         }
         return new NonIdempotentWrites(List.copyOf(topics), Optional.empty());
     }
@@ -92,15 +92,15 @@ public final class ProducerReader {
         try {
             return findNonIdempotentWrites(now);
         } catch (UnreachableKafkaException e) {
-            return new NonIdempotentWrites(List.of(), e.why());
+            return new NonIdempotentWrites(List.of(), e.describeFailure());
         }
     }
 
-    private List<TopicPartition> listWrittenSince(List<TopicPartition> partitions, long since) {
+    private List<TopicPartition> listWrittenSince(List<TopicPartition> partitions, long sinceMillis) {
         Map<TopicPartition, OffsetSpec> request = partitions.stream()
-                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.forTimestamp(since)));
-        return answers.of(admin.listOffsets(request).all(), "searching offsets by time").entrySet().stream()
-                .filter(found -> found.getValue().offset() >= 0)
+                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.forTimestamp(sinceMillis)));
+        return awaiter.await(admin.listOffsets(request).all(), "searching offsets by time").entrySet().stream()
+                .filter(entry -> entry.getValue().offset() >= 0)
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -108,11 +108,11 @@ public final class ProducerReader {
     /** Returns the transactional ids by producer id. The map is empty if the brokers are older than 3.0. */
     Map<Long, String> listTransactionalIds() {
         try {
-            return answers.of(admin.listTransactions().all(), "listing transactions").stream()
+            return awaiter.await(admin.listTransactions().all(), "listing transactions").stream()
                     .collect(Collectors.toMap(
                             TransactionListing::producerId,
                             TransactionListing::transactionalId,
-                            (one, other) -> other));
+                            (first, second) -> second));
         } catch (UnreachableKafkaException e) {
             if (e.getCause() instanceof UnsupportedVersionException) {
                 return Map.of();
@@ -122,9 +122,9 @@ public final class ProducerReader {
     }
 
     private List<List<TopicPartition>> listPartitionBatches() {
-        Collection<String> topics = answers.of(admin.listTopics().names(), "listing topics");
-        return Batches.of(
-                answers.of(admin.describeTopics(topics).allTopicNames(), "describing topics").values().stream()
+        Collection<String> topics = awaiter.await(admin.listTopics().names(), "listing topics");
+        return Batches.split(
+                awaiter.await(admin.describeTopics(topics).allTopicNames(), "describing topics").values().stream()
                         .flatMap(topic -> topic.partitions().stream()
                                 .map(partition -> new TopicPartition(topic.name(), partition.partition())))
                         .toList(),
@@ -132,12 +132,12 @@ public final class ProducerReader {
     }
 
     private Map<TopicPartition, List<ProducerState>> describeProducers(List<TopicPartition> partitions) {
-        return answers.of(admin.describeProducers(partitions).all(), "describing producers").entrySet().stream()
+        return awaiter.await(admin.describeProducers(partitions).all(), "describing producers").entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().activeProducers()));
     }
 
-    private static Optional<String> findLastingReason(UnreachableKafkaException failure) {
+    private static Optional<String> findPermanentReason(UnreachableKafkaException failure) {
         return failure.getCause() instanceof UnsupportedVersionException
                 ? Optional.of("brokers older than 2.8 do not list their producers")
                 : failure.forAPerson();
@@ -163,7 +163,7 @@ public final class ProducerReader {
                 isTransactional ? id + "/" + epoch : Long.toString(id),
                 states.values().stream().mapToLong(ProducerState::lastSequence).sum(),
                 transactionalId.map(ClientNames::ofTransactionalId).orElse(ClientNames.ofProducerId(id)),
-                transactionalId.map(name -> "transactional producer " + name).orElse(UNNAMED + id) + " that writes to "
-                        + Objection.names(topics));
+                transactionalId.map(name -> "transactional producer " + name).orElse(PRODUCER_ID_PREFIX + id) + " that writes to "
+                        + MigrationBlocker.abbreviateList(topics));
     }
 }

@@ -6,7 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.NodeRoute.Tls;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.plan.model.PlannedNode;
 import java.util.ArrayList;
@@ -27,31 +27,31 @@ final class RetiringBrokerUsage {
             "(AddPartitionsManager|Persister|raft)-client-\\d+|broker-\\d+-(fetcher-\\d+|txn-marker-sender)");
 
     private final Cluster cluster;
-    private final LiveClients live;
-    private final BrokerBeans beans;
+    private final GroupMemberReader memberReader;
+    private final BrokerMetricsReader metricsReader;
 
-    RetiringBrokerUsage(Cluster cluster, LiveClients live, BrokerBeans beans) {
+    RetiringBrokerUsage(Cluster cluster, GroupMemberReader memberReader, BrokerMetricsReader metricsReader) {
         this.cluster = cluster;
-        this.live = live;
-        this.beans = beans;
+        this.memberReader = memberReader;
+        this.metricsReader = metricsReader;
     }
 
-    RequestSample sample(List<PlannedBroker> brokers) {
-        Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::jmx);
+    RequestSample sampleRequests(List<PlannedBroker> brokers) {
+        Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::findJmxSettings);
         if (jmx.isEmpty()) {
             return RequestSample.failed("the inventory names no access.jmx");
         }
-        Map<Integer, String> alive = live.brokers();
+        Map<Integer, String> liveBrokerHosts = memberReader.readBrokerHosts();
         Set<String> brokerIds = Stream.concat(
-                        alive.keySet().stream(), brokers.stream().map(PlannedBroker::id))
+                        liveBrokerHosts.keySet().stream(), brokers.stream().map(PlannedBroker::id))
                 .map(Object::toString)
                 .collect(Collectors.toSet());
         Map<String, Map<String, Boolean>> counters = new TreeMap<>();
         List<String> failures = new ArrayList<>();
         // A broker that is down serves no client.
-        brokers.stream().filter(broker -> alive.containsKey(broker.id())).forEach(broker -> {
+        brokers.stream().filter(broker -> liveBrokerHosts.containsKey(broker.id())).forEach(broker -> {
             try {
-                Map<String, Boolean> clients = readCounters(broker, alive, jmx.get());
+                Map<String, Boolean> clients = readCounters(broker, liveBrokerHosts, jmx.get());
                 // Convoy has just sent a request. A broker that does not show it may not show others either.
                 if (!Boolean.TRUE.equals(clients.remove(KafkaConnections.CLIENT_ID))) {
                     failures.add(broker.node() + " does not count requests per client id");
@@ -68,22 +68,22 @@ final class RetiringBrokerUsage {
     }
 
     /** Returns the JMX settings. If they name no key store or trust store, those of the brokers' listeners are used. */
-    static Optional<Jmx> jmx(Access access) {
-        Optional<Tls> listeners =
+    static Optional<Jmx> findJmxSettings(Access access) {
+        Optional<Tls> listenerTls =
                 access.security().map(security -> new Tls(security.trustStore(), security.keyStore(), true));
         return access.jmx()
                 .map(jmx -> new Jmx(
-                        jmx.port(), jmx.credentials(), jmx.tls().map(tls -> tls.withFallbackStores(listeners)), jmx.command()));
+                        jmx.port(), jmx.credentials(), jmx.tls().map(tls -> tls.withFallbackStores(listenerTls)), jmx.command()));
     }
 
-    private Map<String, Boolean> readCounters(PlannedBroker broker, Map<Integer, String> alive, Jmx jmx) {
-        live.ask(broker.id());
-        String address = address(broker).orElseGet(() -> alive.getOrDefault(broker.id(), broker.node()));
-        return new TreeMap<>(beans.readRequestCounters(address, jmx));
+    private Map<String, Boolean> readCounters(PlannedBroker broker, Map<Integer, String> liveBrokerHosts, Jmx jmx) {
+        memberReader.pingBroker(broker.id());
+        String address = findAddress(broker).orElseGet(() -> liveBrokerHosts.getOrDefault(broker.id(), broker.node()));
+        return new TreeMap<>(metricsReader.readRequestCounters(address, jmx));
     }
 
-    private Optional<String> address(PlannedBroker broker) {
-        return MovingNodes.of(cluster).sources().stream()
+    private Optional<String> findAddress(PlannedBroker broker) {
+        return MigrationNodes.of(cluster).sourceNodes().stream()
                 .filter(node -> node.name().equals(broker.node()))
                 .findFirst()
                 .flatMap(PlannedNode::address);

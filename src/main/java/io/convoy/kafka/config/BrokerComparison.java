@@ -1,7 +1,7 @@
 package io.convoy.kafka.config;
 
-import io.convoy.kafka.config.EffectiveSettings.Value;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.config.EffectiveSettings.SettingValue;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.SettingsComparison;
@@ -21,19 +21,19 @@ public final class BrokerComparison {
 
     private static final String DEFAULT_LOG_DIRECTORY = "/tmp/kafka-logs";
 
-    private final BrokerFile source;
+    private final BrokerConfiguration source;
     private final Map<String, String> planned;
-    private final BrokerFile expectedFile;
+    private final BrokerConfiguration expectedConfiguration;
     private final EffectiveSettings expected;
     private final SettingsComparison result = new SettingsComparison();
 
     /** Creates a comparison that expects the source broker's settings, overridden by the planned settings. */
-    public BrokerComparison(BrokerFile source, Map<String, String> planned) {
-        Map<String, String> all = EffectiveSettings.overlay(source.running().effective(), planned);
+    public BrokerComparison(BrokerConfiguration source, Map<String, String> planned) {
+        Map<String, String> expectedValues = EffectiveSettings.applyOverrides(source.runtime().effective(), planned);
         this.source = source;
         this.planned = Map.copyOf(planned);
-        this.expectedFile = new BrokerFile(all, Set.of());
-        this.expected = new EffectiveSettings(all);
+        this.expectedConfiguration = new BrokerConfiguration(expectedValues, Set.of());
+        this.expected = new EffectiveSettings(expectedValues);
     }
 
     public SettingsComparison result() {
@@ -41,9 +41,9 @@ public final class BrokerComparison {
     }
 
     /** Compares one new broker with the expected settings and adds the differences to the result. */
-    public void compare(PlannedBroker broker, BrokerFile actual) {
+    public void compareBroker(PlannedBroker broker, BrokerConfiguration actual) {
         String node = broker.node();
-        if (actual.running().effective().isEmpty()) {
+        if (actual.runtime().effective().isEmpty()) {
             result.compareSetting(node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
             return;
         }
@@ -57,43 +57,43 @@ public final class BrokerComparison {
                 true);
         compareListeners(node, actual);
         compareLogDirectory(node, actual);
-        Set<String> hidden = new TreeSet<>(source.commonSecrets());
-        hidden.addAll(actual.commonSecrets());
-        planned.keySet().stream().filter(SettingKeys.AUTHORIZER_KEYS::contains).forEach(hidden::add);
-        hidden.stream().filter(key -> appliesTo(actual, key)).forEach(key -> compareHidden(node, key, actual));
-        EffectiveSettings found = new EffectiveSettings(actual.running().effective());
+        Set<String> hiddenKeys = new TreeSet<>(source.commonSecrets());
+        hiddenKeys.addAll(actual.commonSecrets());
+        planned.keySet().stream().filter(SettingKeys.AUTHORIZER_KEYS::contains).forEach(hiddenKeys::add);
+        hiddenKeys.stream().filter(key -> appliesTo(actual, key)).forEach(key -> compareHidden(node, key, actual));
+        EffectiveSettings actualSettings = new EffectiveSettings(actual.runtime().effective());
         Set<String> keys = new TreeSet<>(expected.keys());
-        keys.addAll(found.keys());
-        keys.removeAll(hidden);
-        keys.stream().filter(key -> appliesTo(actual, key)).forEach(key -> compareValue(node, key, found));
+        keys.addAll(actualSettings.keys());
+        keys.removeAll(hiddenKeys);
+        keys.stream().filter(key -> appliesTo(actual, key)).forEach(key -> compareValue(node, key, actualSettings));
     }
 
-    private static boolean appliesTo(BrokerFile actual, String key) {
+    private static boolean appliesTo(BrokerConfiguration actual, String key) {
         boolean isKRaft = actual.find("process.roles").isPresent();
-        return BrokerFile.isCommon(key)
-                && !key.equals(BrokerFile.PROTOCOL_MAP)
+        return BrokerConfiguration.isCommon(key)
+                && !key.equals(BrokerConfiguration.PROTOCOL_MAP)
                 && !(isKRaft && SettingKeys.isZooKeeperOnly(key));
     }
 
-    private void compareValue(String node, String key, EffectiveSettings found) {
-        Optional<Value> wanted = expected.find(key);
-        Optional<Value> actual = found.find(key);
-        if (wanted.isEmpty() || (actual.isEmpty() && !isExplicit(key))) {
+    private void compareValue(String node, String key, EffectiveSettings actualSettings) {
+        Optional<SettingValue> expectedValue = expected.find(key);
+        Optional<SettingValue> actual = actualSettings.find(key);
+        if (expectedValue.isEmpty() || (actual.isEmpty() && !isExplicit(key))) {
             return;
         }
         if (actual.isEmpty() && SettingKeys.isRemovedInKafka4(key)) {
             result.recordNotChecked(node, key + ", which its Kafka version does not have");
             return;
         }
-        Optional<String> shown = wanted.map(Value::shown);
-        if (wanted.get().shown().contains(NodeOrder.ADDRESS_PLACEHOLDER)
-                || wanted.get().shown().contains(NodeOrder.NAME_PLACEHOLDER)) {
+        Optional<String> expectedText = expectedValue.map(SettingValue::displayText);
+        if (expectedValue.get().displayText().contains(NodeOrder.ADDRESS_PLACEHOLDER)
+                || expectedValue.get().displayText().contains(NodeOrder.NAME_PLACEHOLDER)) {
             result.recordNotChecked(node, key + ", which differs from node to node");
-        } else if (wanted.map(Value::normal).equals(actual.map(Value::normal))) {
-            result.compareSetting(node, key, shown, shown, false);
+        } else if (expectedValue.map(SettingValue::normalized).equals(actual.map(SettingValue::normalized))) {
+            result.compareSetting(node, key, expectedText, expectedText, false);
         } else {
-            boolean isCritical = SettingKeys.isCritical(key) && !isHigherLimit(key, wanted.get(), actual);
-            result.compareSetting(node, key, shown, actual.map(Value::shown), isCritical);
+            boolean isCritical = SettingKeys.isCritical(key) && !isHigherLimit(key, expectedValue.get(), actual);
+            result.compareSetting(node, key, expectedText, actual.map(SettingValue::displayText), isCritical);
         }
     }
 
@@ -101,30 +101,30 @@ public final class BrokerComparison {
         return planned.containsKey(key) || source.settings().containsKey(key);
     }
 
-    private static boolean isHigherLimit(String key, Value wanted, Optional<Value> actual) {
-        return SettingKeys.isMinimum(key)
-                && actual.flatMap(Value::number)
-                        .flatMap(limit -> wanted.number().map(least -> limit.compareTo(least) > 0))
+    private static boolean isHigherLimit(String key, SettingValue expectedValue, Optional<SettingValue> actual) {
+        return SettingKeys.isSizeLimit(key)
+                && actual.flatMap(SettingValue::number)
+                        .flatMap(limit -> expectedValue.number().map(minimum -> limit.compareTo(minimum) > 0))
                         .orElse(false);
     }
 
-    private void compareHidden(String node, String key, BrokerFile actual) {
-        boolean isWanted = planned.containsKey(key)
+    private void compareHidden(String node, String key, BrokerConfiguration actual) {
+        boolean isExpected = planned.containsKey(key)
                 ? !planned.get(key).isEmpty()
                 : source.secrets().contains(key) || source.settings().containsKey(key);
         boolean isSet = actual.secrets().contains(key) || actual.settings().containsKey(key);
-        if (isWanted && isSet) {
+        if (isExpected && isSet) {
             result.recordNotChecked(node, "the value of " + key + ", which Kafka does not reveal");
-        } else if (isWanted != isSet) {
+        } else if (isExpected != isSet) {
             boolean isCritical = SettingKeys.AUTHORIZER_KEYS.contains(key)
-                    ? expectedFile.find(SettingKeys.AUTHORIZER).isPresent()
+                    ? expectedConfiguration.find(SettingKeys.AUTHORIZER).isPresent()
                     : SettingKeys.isCritical(key);
             // The suffix shows that no value is compared, which allows the keys of secrets to be reported too.
-            result.compareSetting(node, key + " (value hidden)", presence(isWanted), presence(isSet), isCritical);
+            result.compareSetting(node, key + " (value hidden)", describePresence(isExpected), describePresence(isSet), isCritical);
         }
     }
 
-    private static Optional<String> presence(boolean isSet) {
+    private static Optional<String> describePresence(boolean isSet) {
         return isSet ? Optional.of("set") : Optional.empty();
     }
 
@@ -132,35 +132,35 @@ public final class BrokerComparison {
      * Compares the listeners. A missing listener cuts its clients off from the broker's partitions, and an additional
      * listener opens unplanned access.
      */
-    private void compareListeners(String node, BrokerFile actual) {
-        Map<String, String> wanted = expectedFile.listeners();
-        Map<String, String> offered = actual.listeners();
-        Set<String> names = new TreeSet<>(wanted.keySet());
-        names.addAll(offered.keySet());
+    private void compareListeners(String node, BrokerConfiguration actual) {
+        Map<String, String> expectedListeners = expectedConfiguration.listeners();
+        Map<String, String> actualListeners = actual.listeners();
+        Set<String> names = new TreeSet<>(expectedListeners.keySet());
+        names.addAll(actualListeners.keySet());
         for (String name : names) {
             result.compareSetting(
                     node,
                     "listener " + name,
-                    Optional.ofNullable(wanted.get(name)),
-                    Optional.ofNullable(offered.get(name)),
+                    Optional.ofNullable(expectedListeners.get(name)),
+                    Optional.ofNullable(actualListeners.get(name)),
                     true);
-            if (wanted.containsKey(name) && offered.containsKey(name)) {
-                Optional<String> port = advertisedPort(expectedFile, name);
-                Optional<String> found = advertisedPort(actual, name);
-                result.compareSetting(node, "advertised port of " + name, port, found, port.isPresent() && found.isEmpty());
+            if (expectedListeners.containsKey(name) && actualListeners.containsKey(name)) {
+                Optional<String> expectedPort = findAdvertisedPort(expectedConfiguration, name);
+                Optional<String> actualPort = findAdvertisedPort(actual, name);
+                result.compareSetting(node, "advertised port of " + name, expectedPort, actualPort, expectedPort.isPresent() && actualPort.isEmpty());
             }
         }
     }
 
-    private static Optional<String> advertisedPort(BrokerFile file, String name) {
-        return file.advertised().stream()
+    private static Optional<String> findAdvertisedPort(BrokerConfiguration configuration, String name) {
+        return configuration.advertisedListeners().stream()
                 .filter(listener -> listener.name().equals(name))
                 .map(listener -> Integer.toString(listener.port()))
                 .findFirst();
     }
 
     /** Reports a broker that uses Kafka's default log directory, which many systems empty at every boot. */
-    private void compareLogDirectory(String node, BrokerFile actual) {
+    private void compareLogDirectory(String node, BrokerConfiguration actual) {
         Optional<String> directory = actual.find("log.dirs").or(() -> actual.find("log.dir"));
         if (directory.orElse(DEFAULT_LOG_DIRECTORY).equals(DEFAULT_LOG_DIRECTORY)
                 && !planned.containsValue(DEFAULT_LOG_DIRECTORY)) {

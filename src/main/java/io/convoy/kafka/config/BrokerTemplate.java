@@ -1,6 +1,6 @@
 package io.convoy.kafka.config;
 
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedNode;
@@ -28,12 +28,12 @@ import java.util.stream.Collectors;
  * @param quorumListeners the controllers' listeners; empty if the metadata is in ZooKeeper
  */
 public record BrokerTemplate(
-        BrokerFile source, Map<String, String> derived, Map<String, String> chosen, List<Listener> quorumListeners) {
+        BrokerConfiguration source, Map<String, String> derivedSettings, Map<String, String> targetSettings, List<Listener> quorumListeners) {
 
     public static final String SOFTWARE = "kafka";
 
-    private static final String ROLES = "process.roles";
-    private static final String CONTROL_PLANE = "control.plane.listener.name";
+    private static final String PROCESS_ROLES = "process.roles";
+    private static final String CONTROL_PLANE_LISTENER = "control.plane.listener.name";
 
     /** The values of {@code process.roles}. */
     private enum Role {
@@ -49,8 +49,8 @@ public record BrokerTemplate(
     }
 
     public BrokerTemplate {
-        derived = Map.copyOf(derived);
-        chosen = Map.copyOf(chosen);
+        derivedSettings = Map.copyOf(derivedSettings);
+        targetSettings = Map.copyOf(targetSettings);
         quorumListeners = List.copyOf(quorumListeners);
     }
 
@@ -58,33 +58,33 @@ public record BrokerTemplate(
      * Builds the step that provisions the brokers. A broker among the voters is also a controller, and each broker gets
      * its rack if the cluster uses racks.
      */
-    public ProvisionNodes brokers(
+    public ProvisionNodes provisionBrokers(
             String datacenter, String version, List<PlannedNode> nodes, List<PlannedNode> voters, boolean hasRacks) {
-        boolean allVote = !nodes.isEmpty() && voters.containsAll(nodes);
-        Map<String, String> common = settings(allVote ? Role.COMBINED : Role.BROKER);
+        boolean areAllVoters = !nodes.isEmpty() && voters.containsAll(nodes);
+        Map<String, String> commonSettings = buildSettings(areAllVoters ? Role.COMBINED : Role.BROKER);
         Map<String, Map<String, String>> byNode = new TreeMap<>();
         for (PlannedNode node : nodes) {
-            Map<String, String> own = voters.contains(node) ? settings(Role.COMBINED) : new TreeMap<>();
-            own.entrySet().removeAll(common.entrySet());
+            Map<String, String> nodeSettings = voters.contains(node) ? buildSettings(Role.COMBINED) : new TreeMap<>();
+            nodeSettings.entrySet().removeAll(commonSettings.entrySet());
             if (hasRacks) {
-                own.put("broker.rack", node.rack());
+                nodeSettings.put("broker.rack", node.rack());
             }
             if (quorumListeners.isEmpty()) {
-                node.number().ifPresent(id -> own.put("broker.id", id.toString()));
+                node.number().ifPresent(id -> nodeSettings.put("broker.id", id.toString()));
             }
-            if (!own.isEmpty()) {
-                byNode.put(node.name(), own);
+            if (!nodeSettings.isEmpty()) {
+                byNode.put(node.name(), nodeSettings);
             }
         }
-        return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, common, Optional.of(byNode));
+        return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, commonSettings, Optional.of(byNode));
     }
 
     /**
      * Builds the step that provisions dedicated controllers. They need the brokers' settings, which govern topic
      * creation and leader election.
      */
-    public ProvisionNodes controllers(String datacenter, String version, List<PlannedNode> nodes) {
-        return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, settings(Role.CONTROLLER));
+    public ProvisionNodes provisionControllers(String datacenter, String version, List<PlannedNode> nodes) {
+        return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, buildSettings(Role.CONTROLLER));
     }
 
     /**
@@ -92,107 +92,107 @@ public record BrokerTemplate(
      * values.
      */
     public Map<String, String> plannedDifferences() {
-        Map<String, String> differences = settings(Role.BROKER);
+        Map<String, String> differences = buildSettings(Role.BROKER);
         differences
                 .keySet()
-                .removeAll(Set.of(ROLES, "cluster.id", "initial.controllers", "controller.quorum.bootstrap.servers"));
-        differences.entrySet().removeIf(setting -> !chosen.containsKey(setting.getKey()) && isInherited(setting));
-        chosen.forEach(differences::putIfAbsent);
+                .removeAll(Set.of(PROCESS_ROLES, "cluster.id", "initial.controllers", "controller.quorum.bootstrap.servers"));
+        differences.entrySet().removeIf(setting -> !targetSettings.containsKey(setting.getKey()) && isInherited(setting));
+        targetSettings.forEach(differences::putIfAbsent);
         return differences;
     }
 
     private boolean isInherited(Map.Entry<String, String> setting) {
         return source.secrets().contains(setting.getKey())
-                || setting.getValue().equals(source.running().effective().get(setting.getKey()));
+                || setting.getValue().equals(source.runtime().effective().get(setting.getKey()));
     }
 
     /**
      * Returns the sorted keys of {@code target.settings} that a different cluster-wide dynamic default would override.
      */
-    public List<String> overriddenChoices() {
-        EffectiveSettings clusterWide = new EffectiveSettings(source.running().clusterWide());
-        EffectiveSettings wanted = new EffectiveSettings(chosen);
-        return chosen.keySet().stream()
+    public List<String> findOverriddenTargetKeys() {
+        EffectiveSettings clusterWide = new EffectiveSettings(source.runtime().clusterWide());
+        EffectiveSettings requestedSettings = new EffectiveSettings(targetSettings);
+        return targetSettings.keySet().stream()
                 .filter(key -> clusterWide.keys().contains(EffectiveSettings.canonicalKey(key)))
-                .filter(key -> !clusterWide.hasSameValue(EffectiveSettings.canonicalKey(key), wanted))
+                .filter(key -> !clusterWide.hasSameValue(EffectiveSettings.canonicalKey(key), requestedSettings))
                 .sorted()
                 .toList();
     }
 
     /** Returns the configuration of a new broker that is not a controller. */
-    public BrokerFile broker() {
-        return new BrokerFile(settings(Role.BROKER), Set.of());
+    public BrokerConfiguration brokerConfiguration() {
+        return new BrokerConfiguration(buildSettings(Role.BROKER), Set.of());
     }
 
-    private Map<String, String> settings(Role role) {
-        Map<String, String> settings = EffectiveSettings.overlay(derived, chosen);
+    private Map<String, String> buildSettings(Role role) {
+        Map<String, String> settings = EffectiveSettings.applyOverrides(derivedSettings, targetSettings);
         // The operator sets an empty value to drop a key whose value Convoy could not read.
         source.secrets().forEach(key -> settings.remove(key, ""));
         List<Listener> bound = new ArrayList<>();
         List<Listener> advertised = new ArrayList<>();
         if (role == Role.CONTROLLER) {
-            settings.remove(BrokerFile.INTER_BROKER_LISTENER);
-            settings.remove(BrokerFile.INTER_BROKER_SECURITY);
+            settings.remove(BrokerConfiguration.INTER_BROKER_LISTENER);
+            settings.remove(BrokerConfiguration.INTER_BROKER_SECURITY);
         } else {
-            bound.addAll(forBrokers(boundListeners()));
-            advertised.addAll(forBrokers(advertisedListeners()));
+            bound.addAll(filterBrokerListeners(boundListeners()));
+            advertised.addAll(filterBrokerListeners(advertisedListeners()));
         }
         if (role != Role.BROKER) {
             for (Listener listener : quorumListeners) {
-                Listener own = named(boundListeners(), listener).orElse(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
-                bound.add(own.isWildcard() ? listener.withHost(own.host()) : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
+                Listener configuredListener = findSameName(boundListeners(), listener).orElse(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
+                bound.add(configuredListener.isWildcard() ? listener.withHost(configuredListener.host()) : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
                 advertised.add(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
             }
         }
-        settings.put(BrokerFile.LISTENERS, Listener.join(bound));
-        settings.put(BrokerFile.ADVERTISED_LISTENERS, Listener.join(advertised));
+        settings.put(BrokerConfiguration.LISTENERS, Listener.join(bound));
+        settings.put(BrokerConfiguration.ADVERTISED_LISTENERS, Listener.join(advertised));
         if (!quorumListeners.isEmpty()) {
-            settings.put(ROLES, role.value);
-            settings.put(BrokerFile.CONTROLLER_LISTENER_NAMES, String.join(",", quorumNames()));
+            settings.put(PROCESS_ROLES, role.value);
+            settings.put(BrokerConfiguration.CONTROLLER_LISTENER_NAMES, String.join(",", quorumListenerNames()));
         }
-        settings.put(BrokerFile.PROTOCOL_MAP, protocolMap(settings));
+        settings.put(BrokerConfiguration.PROTOCOL_MAP, buildProtocolMap(settings));
         return settings;
     }
 
     private List<Listener> boundListeners() {
-        return chosenListeners(BrokerFile.LISTENERS).orElseGet(() -> source.bound().stream()
+        return findTargetListeners(BrokerConfiguration.LISTENERS).orElseGet(() -> source.boundListeners().stream()
                 .map(listener -> listener.isWildcard() ? listener : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER))
                 .toList());
     }
 
     private List<Listener> advertisedListeners() {
-        return chosenListeners(BrokerFile.ADVERTISED_LISTENERS)
-                .orElseGet(() -> chosenListeners(BrokerFile.LISTENERS).orElseGet(source::advertised).stream()
+        return findTargetListeners(BrokerConfiguration.ADVERTISED_LISTENERS)
+                .orElseGet(() -> findTargetListeners(BrokerConfiguration.LISTENERS).orElseGet(source::advertisedListeners).stream()
                         .map(listener -> listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER))
                         .toList());
     }
 
-    private Optional<List<Listener>> chosenListeners(String key) {
-        return Optional.ofNullable(chosen.get(key)).map(Listener::parseAll);
+    private Optional<List<Listener>> findTargetListeners(String key) {
+        return Optional.ofNullable(targetSettings.get(key)).map(Listener::parseAll);
     }
 
     /**
      * Removes the controllers' listeners from the list. For KRaft it also removes the control plane listener, which
      * only ZooKeeper clusters use.
      */
-    private List<Listener> forBrokers(List<Listener> listeners) {
-        Set<String> others = new HashSet<>(quorumNames());
+    private List<Listener> filterBrokerListeners(List<Listener> listeners) {
+        Set<String> excludedNames = new HashSet<>(quorumListenerNames());
         if (!quorumListeners.isEmpty()) {
-            others.addAll(source.controllerListenerNames());
-            source.find(CONTROL_PLANE).ifPresent(name -> others.add(name.toUpperCase(Locale.ROOT)));
+            excludedNames.addAll(source.controllerListenerNames());
+            source.find(CONTROL_PLANE_LISTENER).ifPresent(name -> excludedNames.add(name.toUpperCase(Locale.ROOT)));
         }
         return listeners.stream()
-                .filter(listener -> !others.contains(listener.name()))
+                .filter(listener -> !excludedNames.contains(listener.name()))
                 .toList();
     }
 
-    private static Optional<Listener> named(List<Listener> listeners, Listener like) {
+    private static Optional<Listener> findSameName(List<Listener> listeners, Listener reference) {
         return listeners.stream()
-                .filter(listener -> listener.name().equals(like.name()))
+                .filter(listener -> listener.name().equals(reference.name()))
                 .findFirst();
     }
 
-    private List<String> quorumNames() {
+    private List<String> quorumListenerNames() {
         return quorumListeners.stream().map(Listener::name).toList();
     }
 
@@ -200,10 +200,10 @@ public record BrokerTemplate(
      * Builds {@code listener.security.protocol.map} with Kafka's defaults made explicit: a listener named after a
      * protocol uses that protocol, and a controller listener uses plain text.
      */
-    private String protocolMap(Map<String, String> settings) {
-        Map<String, String> protocols = new TreeMap<>(new BrokerFile(derived, Set.of()).protocols());
-        protocols.putAll(new BrokerFile(settings, Set.of()).protocols());
-        quorumNames().forEach(name -> protocols.putIfAbsent(name, isProtocol(name) ? name : BrokerFile.PLAINTEXT));
+    private String buildProtocolMap(Map<String, String> settings) {
+        Map<String, String> protocols = new TreeMap<>(new BrokerConfiguration(derivedSettings, Set.of()).protocols());
+        protocols.putAll(new BrokerConfiguration(settings, Set.of()).protocols());
+        quorumListenerNames().forEach(name -> protocols.putIfAbsent(name, isProtocol(name) ? name : BrokerConfiguration.PLAINTEXT));
         boundListeners().stream()
                 .map(Listener::name)
                 .filter(BrokerTemplate::isProtocol)

@@ -1,6 +1,6 @@
 package io.convoy.kafka.config;
 
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +28,7 @@ final class EffectiveSettings {
             List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours"),
             List.of("log.roll.ms", "log.roll.hours"),
             List.of("log.roll.jitter.ms", "log.roll.jitter.hours"),
-            List.of(BrokerFile.INTER_BROKER_LISTENER, BrokerFile.INTER_BROKER_SECURITY));
+            List.of(BrokerConfiguration.INTER_BROKER_LISTENER, BrokerConfiguration.INTER_BROKER_SECURITY));
 
     private static final Set<String> UNORDERED_LISTS = Set.of("log.cleanup.policy", SettingKeys.SASL_MECHANISMS);
 
@@ -38,31 +38,31 @@ final class EffectiveSettings {
      * @param normalized the form that is compared
      * @param displayText the form that is shown to the operator
      */
-    record Value(String normal, String shown) {
+    record SettingValue(String normalized, String displayText) {
 
         Optional<BigDecimal> number() {
-            return EffectiveSettings.number(normal);
+            return EffectiveSettings.parseNumber(normalized);
         }
     }
 
-    private final Map<String, Value> values = new TreeMap<>();
+    private final Map<String, SettingValue> values = new TreeMap<>();
 
     /** Resolves every key of a broker, defaults included. */
-    EffectiveSettings(Map<String, String> raw) {
-        raw.forEach((key, value) -> values.put(key, value(key, value.strip())));
+    EffectiveSettings(Map<String, String> rawSettings) {
+        rawSettings.forEach((key, value) -> values.put(key, toSettingValue(key, value.strip())));
         SYNONYMS.forEach(this::resolveSynonyms);
         resolveTimestampLimits();
-        resolveListenerSecurity(new BrokerFile(raw, Set.of()).listeners());
+        resolveListenerSecurity(new BrokerConfiguration(rawSettings, Set.of()).listeners());
     }
 
     /** Returns the base with the overrides applied. An override also replaces its synonyms, which might take precedence over it. */
-    static Map<String, String> overlay(Map<String, String> base, Map<String, String> overrides) {
-        Map<String, String> all = new TreeMap<>(base);
+    static Map<String, String> applyOverrides(Map<String, String> base, Map<String, String> overrides) {
+        Map<String, String> merged = new TreeMap<>(base);
         SYNONYMS.stream()
                 .filter(keys -> keys.stream().anyMatch(overrides::containsKey))
-                .forEach(keys -> keys.forEach(all::remove));
-        all.putAll(overrides);
-        return all;
+                .forEach(keys -> keys.forEach(merged::remove));
+        merged.putAll(overrides);
+        return merged;
     }
 
     /** Returns the key under which the given key and its synonyms are compared. */
@@ -79,33 +79,33 @@ final class EffectiveSettings {
     }
 
     /** Returns a key's value. For a listener-specific key without an override, returns the broker-wide value. */
-    Optional<Value> find(String key) {
+    Optional<SettingValue> find(String key) {
         return Optional.ofNullable(values.get(key))
                 .or(() -> Optional.ofNullable(values.get(SettingKeys.withoutListener(key))));
     }
 
     boolean hasSameValue(String key, EffectiveSettings other) {
-        return find(key).map(Value::normal).equals(other.find(key).map(Value::normal));
+        return find(key).map(SettingValue::normalized).equals(other.find(key).map(SettingValue::normalized));
     }
 
     private void resolveSynonyms(List<String> keys) {
-        Optional<Value> winner = keys.stream()
+        Optional<SettingValue> winner = keys.stream()
                 .flatMap(key ->
                         find(key)
-                                .filter(value -> !value.normal().isEmpty())
-                                .map(value -> inMillis(key, value))
+                                .filter(value -> !value.normalized().isEmpty())
+                                .map(value -> toMillis(key, value))
                                 .stream())
                 .findFirst();
         keys.forEach(values::remove);
         winner.ifPresent(value -> values.put(keys.get(0), value));
     }
 
-    private static Value inMillis(String key, Value value) {
+    private static SettingValue toMillis(String key, SettingValue value) {
         long factor = key.endsWith(".hours") ? 3_600_000 : key.endsWith(".minutes") ? 60_000 : 1;
         return value.number()
-                .map(number -> number.signum() < 0 ? "-1" : plain(number.multiply(BigDecimal.valueOf(factor))))
+                .map(number -> number.signum() < 0 ? "-1" : toPlainString(number.multiply(BigDecimal.valueOf(factor))))
                 .map(millis ->
-                        new Value(millis, factor == 1 ? millis : millis + " (" + key + "=" + value.shown() + ")"))
+                        new SettingValue(millis, factor == 1 ? millis : millis + " (" + key + "=" + value.displayText() + ")"))
                 .orElse(value);
     }
 
@@ -114,10 +114,10 @@ final class EffectiveSettings {
      * its default.
      */
     private void resolveTimestampLimits() {
-        Value difference = values.remove(SettingKeys.TIMESTAMP_DIFFERENCE);
+        SettingValue difference = values.remove(SettingKeys.TIMESTAMP_DIFFERENCE);
         if (difference != null) {
             for (String key : List.of(SettingKeys.TIMESTAMP_BEFORE, SettingKeys.TIMESTAMP_AFTER)) {
-                values.merge(key, difference, (own, old) -> own.normal().equals(UNLIMITED) ? old : own);
+                values.merge(key, difference, (newLimit, oldLimit) -> newLimit.normalized().equals(UNLIMITED) ? oldLimit : newLimit);
             }
         }
     }
@@ -127,7 +127,7 @@ final class EffectiveSettings {
      * protocol uses them.
      */
     private void resolveListenerSecurity(Map<String, String> listeners) {
-        Map<String, Value> resolved = new TreeMap<>();
+        Map<String, SettingValue> resolved = new TreeMap<>();
         listeners.forEach((name, protocol) -> {
             String prefix = "listener.name." + name.toLowerCase(Locale.ROOT) + ".";
             String mechanisms = prefix + SettingKeys.SASL_MECHANISMS;
@@ -139,7 +139,7 @@ final class EffectiveSettings {
                 find(clientAuth).ifPresent(value -> resolved.put(clientAuth, value));
             } else if (protocol.equals("SASL_SSL")) {
                 // The broker-wide key does not apply to SASL listeners (KIP-684).
-                resolved.put(clientAuth, values.getOrDefault(clientAuth, new Value("none", "none")));
+                resolved.put(clientAuth, values.getOrDefault(clientAuth, new SettingValue("none", "none")));
             }
         });
         values.keySet().removeIf(key -> Set.of(SettingKeys.SASL_MECHANISMS, SettingKeys.CLIENT_AUTH)
@@ -147,8 +147,8 @@ final class EffectiveSettings {
         values.putAll(resolved);
     }
 
-    private static Value value(String key, String text) {
-        return new Value(normalise(SettingKeys.withoutListener(key), text), text.isEmpty() ? "none" : text);
+    private static SettingValue toSettingValue(String key, String text) {
+        return new SettingValue(normalise(SettingKeys.withoutListener(key), text), text.isEmpty() ? "none" : text);
     }
 
     private static String normalise(String key, String text) {
@@ -163,19 +163,19 @@ final class EffectiveSettings {
             // Every version since 0.11 writes the same record format.
             case SettingKeys.MESSAGE_FORMAT -> text.matches("0\\.([89]|10)\\b.*") ? text : "v2";
             case SettingKeys.PRINCIPAL_BUILDER -> text.isEmpty() ? DEFAULT_PRINCIPAL_BUILDER : text;
-            case BrokerFile.INTER_BROKER_LISTENER, BrokerFile.INTER_BROKER_SECURITY -> text.toUpperCase(Locale.ROOT);
+            case BrokerConfiguration.INTER_BROKER_LISTENER, BrokerConfiguration.INTER_BROKER_SECURITY -> text.toUpperCase(Locale.ROOT);
             default ->
                 text.matches("(?i)true|false|none|required|requested")
                         ? text.toLowerCase(Locale.ROOT)
-                        : number(text).map(EffectiveSettings::plain).orElseGet(() -> text.replaceAll("\\s*,\\s*", ","));
+                        : parseNumber(text).map(EffectiveSettings::toPlainString).orElseGet(() -> text.replaceAll("\\s*,\\s*", ","));
         };
     }
 
-    static Optional<BigDecimal> number(String text) {
+    static Optional<BigDecimal> parseNumber(String text) {
         return text.matches("-?\\d*\\.?\\d+([eE]-?\\d{1,3})?") ? Optional.of(new BigDecimal(text)) : Optional.empty();
     }
 
-    private static String plain(BigDecimal number) {
+    private static String toPlainString(BigDecimal number) {
         return number.stripTrailingZeros().toPlainString();
     }
 }

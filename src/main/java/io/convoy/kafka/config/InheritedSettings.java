@@ -1,7 +1,7 @@
 package io.convoy.kafka.config;
 
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
 import io.convoy.provision.NodeOrder;
 import java.util.List;
@@ -24,8 +24,8 @@ public final class InheritedSettings {
      * Returns the settings for nodes that join the source cluster. Its cluster-wide dynamic settings apply to them
      * automatically and are not copied.
      */
-    public static Map<String, String> forSameCluster(BrokerFile source, VersionChange versions, boolean isOnZooKeeper) {
-        Map<String, String> settings = forVersion(source, source.common(), versions);
+    public static Map<String, String> forSameCluster(BrokerConfiguration source, VersionChange versions, boolean isOnZooKeeper) {
+        Map<String, String> settings = adaptToVersion(source, source.commonSettings(), versions);
         if (isOnZooKeeper && versions.isChange()) {
             settings.putIfAbsent(SettingKeys.PROTOCOL_VERSION, versions.sourceProtocol());
         }
@@ -35,12 +35,12 @@ public final class InheritedSettings {
     /**
      * Returns the settings for the nodes of a new KRaft cluster, including the source's cluster-wide dynamic settings.
      */
-    public static Map<String, String> forSecondCluster(BrokerFile source, VersionChange versions) {
-        Map<String, String> settings = forVersion(
+    public static Map<String, String> forSecondCluster(BrokerConfiguration source, VersionChange versions) {
+        Map<String, String> settings = adaptToVersion(
                 source,
-                EffectiveSettings.overlay(source.common(), source.running().clusterWide()),
+                EffectiveSettings.applyOverrides(source.commonSettings(), source.runtime().clusterWide()),
                 versions);
-        settings.keySet().removeIf(key -> SettingKeys.isZooKeeperOnly(key) || !BrokerFile.isCommon(key));
+        settings.keySet().removeIf(key -> SettingKeys.isZooKeeperOnly(key) || !BrokerConfiguration.isCommon(key));
         settings.computeIfPresent(
                 SettingKeys.AUTHORIZER,
                 (key, name) -> ZOOKEEPER_AUTHORIZERS.contains(name) ? STANDARD_AUTHORIZER : name);
@@ -51,44 +51,44 @@ public final class InheritedSettings {
      * Reduces the configuration of a managed service's broker to its data-related settings, because its listeners and
      * plugins work only in that service.
      */
-    public static BrokerFile dataSettingsOf(BrokerFile source, int port) {
-        Map<String, String> settings = new TreeMap<>(source.running().effective());
+    public static BrokerConfiguration keepDataSettings(BrokerConfiguration source, int port) {
+        Map<String, String> settings = new TreeMap<>(source.runtime().effective());
         settings.entrySet()
-                .removeIf(setting -> !SettingKeys.isAboutData(setting.getKey())
+                .removeIf(setting -> !SettingKeys.isDataSetting(setting.getKey())
                         || setting.getValue().isEmpty());
-        settings.put(BrokerFile.LISTENERS, new Listener(BrokerFile.PLAINTEXT, NodeOrder.ADDRESS_PLACEHOLDER, port).toString());
-        return new BrokerFile(settings, Set.of());
+        settings.put(BrokerConfiguration.LISTENERS, new Listener(BrokerConfiguration.PLAINTEXT, NodeOrder.ADDRESS_PLACEHOLDER, port).toString());
+        return new BrokerConfiguration(settings, Set.of());
     }
 
     /**
      * Returns the sorted access-control keys that {@link #keepDataSettings} drops and that the new listeners do not
      * replace.
      */
-    public static List<String> droppedAccessKeys(BrokerFile source) {
-        Set<String> ofListeners =
-                Set.of(BrokerFile.INTER_BROKER_LISTENER, SettingKeys.SASL_MECHANISMS, SettingKeys.CLIENT_AUTH);
-        return source.common().keySet().stream()
+    public static List<String> listDroppedAccessKeys(BrokerConfiguration source) {
+        Set<String> listenerKeys =
+                Set.of(BrokerConfiguration.INTER_BROKER_LISTENER, SettingKeys.SASL_MECHANISMS, SettingKeys.CLIENT_AUTH);
+        return source.commonSettings().keySet().stream()
                 .filter(key -> source.find(key).isPresent()
                         && SettingKeys.withoutListener(key).equals(key))
-                .filter(key -> SettingKeys.isCritical(key) && !SettingKeys.isAboutData(key))
-                .filter(key -> !SettingKeys.isZooKeeperOnly(key) && !ofListeners.contains(key))
+                .filter(key -> SettingKeys.isCritical(key) && !SettingKeys.isDataSetting(key))
+                .filter(key -> !SettingKeys.isZooKeeperOnly(key) && !listenerKeys.contains(key))
                 .toList();
     }
 
-    private static Map<String, String> forVersion(
-            BrokerFile source, Map<String, String> common, VersionChange versions) {
-        Map<String, String> settings = new TreeMap<>(common);
+    private static Map<String, String> adaptToVersion(
+            BrokerConfiguration source, Map<String, String> commonSettings, VersionChange versions) {
+        Map<String, String> settings = new TreeMap<>(commonSettings);
         source.commonSecrets().forEach(key -> settings.put(key, Provisioning.secretPlaceholder(key)));
         if (!versions.isChange()) {
             return settings;
         }
         // Keep the source's effective values: the default message size changed in 2.5, and the default timestamp limit
         // in 4.0.
-        EffectiveSettings effective = new EffectiveSettings(source.running().effective());
-        List<String> pinned = versions.isTargetBefore(4, 0)
+        EffectiveSettings effective = new EffectiveSettings(source.runtime().effective());
+        List<String> pinnedKeys = versions.isTargetBefore(4, 0)
                 ? List.of("message.max.bytes")
                 : List.of("message.max.bytes", SettingKeys.TIMESTAMP_BEFORE, SettingKeys.TIMESTAMP_AFTER);
-        pinned.forEach(key -> effective.find(key).ifPresent(value -> settings.put(key, value.normal())));
+        pinnedKeys.forEach(key -> effective.find(key).ifPresent(value -> settings.put(key, value.normalized())));
         if (!versions.isTargetBefore(4, 0)) {
             settings.keySet().removeIf(key -> SettingKeys.isRemovedInKafka4(key) || SettingKeys.isZooKeeperOnly(key));
         }

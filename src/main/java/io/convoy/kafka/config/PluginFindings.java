@@ -1,7 +1,7 @@
 package io.convoy.kafka.config;
 
-import io.convoy.kafka.model.BrokerFile;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.BrokerConfiguration;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class PluginFindings {
 
-    private static final String TIERED = "remote.log.storage.system.enable";
+    private static final String TIERED_STORAGE_KEY = "remote.log.storage.system.enable";
     private static final String CLASS_PATH = "remote.log.storage.manager.class.path";
 
     /** Matches both the old and the new name of the delegation token secret key. */
@@ -25,16 +25,16 @@ final class PluginFindings {
     private static final Pattern CLASS_KEY =
             Pattern.compile("(.*\\.class(\\.name)?|.*\\.classes|metric\\.reporters|.*\\.callback\\.handler\\.class)");
 
-    private static final Pattern FOREIGN =
+    private static final Pattern THIRD_PARTY_CLASS =
             Pattern.compile("(?!org\\.apache\\.kafka\\.|kafka\\.)[\\w$]+(\\.[\\w$]+)+.*");
 
     private PluginFindings() {}
 
-    static List<Finding> of(BrokerFile file) {
+    static List<Finding> of(BrokerConfiguration configuration) {
         List<Finding> findings = new ArrayList<>();
-        List<String> classes = file.common().entrySet().stream()
+        List<String> classes = configuration.commonSettings().entrySet().stream()
                 .filter(setting -> CLASS_KEY.matcher(setting.getKey()).matches()
-                        && FOREIGN.matcher(setting.getValue()).matches())
+                        && THIRD_PARTY_CLASS.matcher(setting.getValue()).matches())
                 .map(Map.Entry::toString)
                 .sorted()
                 .toList();
@@ -42,30 +42,30 @@ final class PluginFindings {
             findings.add(new Finding(
                     Severity.WARNING,
                     "plugins",
-                    "Old brokers run classes that do not come with Kafka: " + Objection.names(classes) + ".",
+                    "Old brokers run classes that do not come with Kafka: " + MigrationBlocker.abbreviateList(classes) + ".",
                     "Install the same versions on the new brokers. Without them a broker does not start."));
         }
-        if ("true".equals(file.settings().get(TIERED))) {
+        if ("true".equals(configuration.settings().get(TIERED_STORAGE_KEY))) {
             findings.add(new Finding(
                     Severity.WARNING,
                     "tiered storage",
                     "Old segments are in remote storage. They stay there; only what is on the brokers' disks is copied.",
                     "Give the new brokers the plugin "
-                            + file.settings().getOrDefault(CLASS_PATH, "of the old ones")
+                            + configuration.settings().getOrDefault(CLASS_PATH, "of the old ones")
                             + " and access to the same storage."));
         }
-        if (file.secrets().stream().anyMatch(TOKEN_SECRET.asMatchPredicate())) {
+        if (configuration.secrets().stream().anyMatch(TOKEN_SECRET.asMatchPredicate())) {
             findings.add(new Finding(
                     Severity.WARNING,
                     "delegation tokens",
                     "The cluster issues delegation tokens, which only brokers with the same secret key accept.",
                     "Give the new brokers the delegation.token.secret.key of the old ones."));
         }
-        if (!file.differing().isEmpty()) {
+        if (!configuration.differingSettings().isEmpty()) {
             findings.add(new Finding(
                     Severity.WARNING,
                     "settings",
-                    "Old brokers are not configured alike: " + Objection.names(file.differing())
+                    "Old brokers are not configured alike: " + MigrationBlocker.abbreviateList(configuration.differingSettings())
                             + ". New brokers get what the first one has.",
                     "Make them alike first, or set the others' values on the new brokers with kafka-configs.sh."));
         }

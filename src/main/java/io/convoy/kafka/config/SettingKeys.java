@@ -23,7 +23,7 @@ final class SettingKeys {
      * Keys for which a different value deletes records, weakens durability, or changes what clients may send and
      * receive.
      */
-    private static final Set<String> DATA = Set.of(
+    private static final Set<String> DATA_KEYS = Set.of(
             "auto.create.topics.enable",
             "compression.type",
             "default.replication.factor",
@@ -59,7 +59,7 @@ final class SettingKeys {
             TIMESTAMP_DIFFERENCE);
 
     /** Size limits that are harmful only when the new value is lower. */
-    private static final Set<String> MINIMUMS = Set.of(
+    private static final Set<String> SIZE_LIMIT_KEYS = Set.of(
             "fetch.max.bytes",
             "replica.fetch.max.bytes",
             "replica.fetch.response.max.bytes",
@@ -69,7 +69,7 @@ final class SettingKeys {
      * Keys for which a different value opens access, locks clients out, or separates the broker from its peers or its
      * remote segments.
      */
-    private static final Set<String> ACCESS = Set.of(
+    private static final Set<String> ACCESS_KEYS = Set.of(
             "alter.config.policy.class.name",
             "connections.max.reauth.ms",
             "create.topic.policy.class.name",
@@ -118,16 +118,16 @@ final class SettingKeys {
 
     /** Returns whether a difference in this key stops a run. */
     static boolean isCritical(String key) {
-        String base = withoutListener(key);
-        return isAboutData(base) || ACCESS.contains(base) || AUTHORIZER_KEYS.contains(base);
+        String baseKey = withoutListener(key);
+        return isDataSetting(baseKey) || ACCESS_KEYS.contains(baseKey) || AUTHORIZER_KEYS.contains(baseKey);
     }
 
-    static boolean isAboutData(String key) {
-        return DATA.contains(key) || MINIMUMS.contains(key);
+    static boolean isDataSetting(String key) {
+        return DATA_KEYS.contains(key) || SIZE_LIMIT_KEYS.contains(key);
     }
 
-    static boolean isMinimum(String key) {
-        return MINIMUMS.contains(key);
+    static boolean isSizeLimit(String key) {
+        return SIZE_LIMIT_KEYS.contains(key);
     }
 
     static boolean isZooKeeperOnly(String key) {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The Kafka versions of the old and the new brokers. Only their major and minor numbers count. */
 public record VersionChange(String source, String target) {
 
-    private static final Pattern NUMBERS = Pattern.compile("(\\d{1,3})(?:\\.(\\d{1,3}))?.*");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("(\\d{1,3})(?:\\.(\\d{1,3}))?.*");
     private static final int MINORS_PER_MAJOR = 1000;
 
     /**
@@ -21,27 +21,27 @@ public record VersionChange(String source, String target) {
     }
 
     public boolean isChange() {
-        return rank(source) != rank(target);
+        return toSortableNumber(source) != toSortableNumber(target);
     }
 
     public boolean isDowngrade() {
-        return rank(target) < rank(source);
+        return toSortableNumber(target) < toSortableNumber(source);
     }
 
     public boolean isTargetBefore(int major, int minor) {
-        return rank(target) < major * MINORS_PER_MAJOR + minor;
+        return toSortableNumber(target) < major * MINORS_PER_MAJOR + minor;
     }
 
     /** Returns the source's version as a value of {@code inter.broker.protocol.version}. */
     String sourceProtocol() {
-        return rank(source) / MINORS_PER_MAJOR + "." + rank(source) % MINORS_PER_MAJOR;
+        return toSortableNumber(source) / MINORS_PER_MAJOR + "." + toSortableNumber(source) % MINORS_PER_MAJOR;
     }
 
-    private static int rank(String version) {
-        Matcher numbers = NUMBERS.matcher(version);
-        return numbers.matches()
-                ? Integer.parseInt(numbers.group(1)) * MINORS_PER_MAJOR
-                        + Integer.parseInt(Objects.requireNonNullElse(numbers.group(2), "0"))
+    private static int toSortableNumber(String version) {
+        Matcher matcher = VERSION_PATTERN.matcher(version);
+        return matcher.matches()
+                ? Integer.parseInt(matcher.group(1)) * MINORS_PER_MAJOR
+                        + Integer.parseInt(Objects.requireNonNullElse(matcher.group(2), "0"))
                 : 0;
     }
 }

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
  */
 record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
 
-    private static final String NOTE = "kafka-clients/confirmation";
+    private static final String NOTE_KEY = "kafka-clients/confirmation";
 
     static Optional<ClientConfirmation> find(RunNotes notes) {
-        return notes.find(NOTE, ClientConfirmation.class);
+        return notes.find(NOTE_KEY, ClientConfirmation.class);
     }
 
-    static void keep(RunNotes notes, ClientWatch watch) {
+    static void saveTo(RunNotes notes, ClientWatch watch) {
         Set<String> clients =
                 watch.listObservations().stream().map(ClientObservation::name).collect(Collectors.toSet());
-        notes.put(NOTE, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
+        notes.put(NOTE_KEY, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
     }
 }

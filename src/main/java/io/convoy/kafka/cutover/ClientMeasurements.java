@@ -19,34 +19,34 @@ final class ClientMeasurements {
 
     private ClientMeasurements() {}
 
-    static Measurement ofCutover(ClientWatch watch, Set<String> waived) {
+    static Measurement ofCutover(ClientWatch watch, Set<String> waivedClients) {
         return of(
                 "Clients of the old brokers at the cutover",
                 "Group members, producer ids and the old brokers' request counters (JMX), polled since "
                         + DurationText.formatInstant(watch.times().begun()) + ".",
                 watch,
-                waived,
+                waivedClients,
                 List.of());
     }
 
-    static Measurement ofRetirement(ClientWatch watch, Set<String> waived) {
+    static Measurement ofRetirement(ClientWatch watch, Set<String> waivedClients) {
         return of(
                 "Clients of the old brokers before they stopped",
                 "Group members, producer ids and the old brokers' request counters (JMX), compared with the last poll"
                         + " of the cutover.",
                 watch,
-                waived,
+                waivedClients,
                 List.of("Requests between the cutover and the last hour before this check: brokers keep a counter for"
                         + " one hour."));
     }
 
     private static Measurement of(
-            String title, String method, ClientWatch watch, Set<String> waived, List<String> blindSpots) {
+            String title, String method, ClientWatch watch, Set<String> waivedClients, List<String> blindSpots) {
         List<List<String>> rows = ClientObservation.groupByClient(watch.listObservations()).entrySet().stream()
                 .map(client -> List.of(
                         client.getKey(),
-                        ClientObservation.describe(client.getValue()),
-                        waived.contains(client.getKey()) ? "waived" : "confirmed at the cutover"))
+                        ClientObservation.describeAll(client.getValue()),
+                        waivedClients.contains(client.getKey()) ? "waived" : "confirmed at the cutover"))
                 .toList();
         List<String> failures = watch.listFailures().stream()
                 .map(failure -> "Not read: " + failure + ".")

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /** One indication that a client still has the old brokers in its bootstrap list. */
 record ClientObservation(String name, Kind kind, String description) {
 
-    private static final int MOST_OBJECTIONS = 100;
-    private static final int MOST_DESCRIPTIONS = 20;
+    private static final int MAX_OBJECTIONS = 100;
+    private static final int MAX_DESCRIPTIONS = 20;
 
     enum Kind {
         NOT_RESTARTED,
@@ -36,8 +36,8 @@ record ClientObservation(String name, Kind kind, String description) {
      */
     static List<StepObjection> toObjections(List<ClientObservation> observations) {
         return groupByClient(observations).entrySet().stream()
-                .limit(MOST_OBJECTIONS)
-                .map(client -> StepObjection.waivable(ClientNames.TYPE, client.getKey(), describe(client.getValue())))
+                .limit(MAX_OBJECTIONS)
+                .map(client -> StepObjection.waivable(ClientNames.TYPE, client.getKey(), describeAll(client.getValue())))
                 .toList();
     }
 
@@ -46,11 +46,11 @@ record ClientObservation(String name, Kind kind, String description) {
                 .collect(Collectors.groupingBy(ClientObservation::name, LinkedHashMap::new, Collectors.toList()));
     }
 
-    static String describe(List<ClientObservation> observations) {
-        int more = observations.size() - MOST_DESCRIPTIONS;
+    static String describeAll(List<ClientObservation> observations) {
+        int omitted = observations.size() - MAX_DESCRIPTIONS;
         return observations.stream()
-                .limit(MOST_DESCRIPTIONS)
+                .limit(MAX_DESCRIPTIONS)
                 .map(ClientObservation::description)
-                .collect(Collectors.joining("; ", "", more > 0 ? " and " + more + " more" : ""));
+                .collect(Collectors.joining("; ", "", omitted > 0 ? " and " + omitted + " more" : ""));
     }
 }

@@ -8,8 +8,8 @@ import io.convoy.kafka.clients.ProducerSample;
 import io.convoy.kafka.clients.ProducerTrace;
 import io.convoy.kafka.clients.RequestSample;
 import io.convoy.kafka.cutover.ClientObservation.Kind;
-import io.convoy.kafka.cutover.RequestLog.Sighting;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.cutover.RequestLog.ClientSighting;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param requestFailures the reasons why the latest poll may have missed requests
  */
 record ClientWatch(
-        Times times,
+        WatchTimes times,
         MemberWatch members,
         ProducerWatch producers,
         List<String> untraceableTopics,
@@ -45,9 +45,9 @@ record ClientWatch(
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
 
     /** After a longer gap between two polls, the earlier observation is out of date and the quiet time restarts. */
-    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(2);
+    private static final Duration MAX_POLL_GAP = Duration.ofMinutes(2);
 
-    private static final String NOTE = "kafka-clients/watch";
+    private static final String NOTE_KEY = "kafka-clients/watch";
 
     /**
      * The times of the first poll, the start of the quiet time and the latest poll.
@@ -55,24 +55,24 @@ record ClientWatch(
      * @param quietSince the time when a client was last seen, moved forward by the time since then that was not
      *     observed
      */
-    record Times(Instant begun, Instant quietSince, Instant polled) {}
+    record WatchTimes(Instant begun, Instant quietSince, Instant polled) {}
 
     static Optional<ClientWatch> find(RunNotes notes) {
-        return notes.find(NOTE, ClientWatch.class);
+        return notes.find(NOTE_KEY, ClientWatch.class);
     }
 
-    void keepIn(RunNotes notes) {
-        notes.put(NOTE, this);
+    void saveTo(RunNotes notes) {
+        notes.put(NOTE_KEY, this);
     }
 
     /** Starts a watch from the first sample, which must include the producers. */
     static ClientWatch begin(ClientSample sample, List<String> untraceableTopics, Instant now) {
         return new ClientWatch(
-                new Times(now, now, now),
+                new WatchTimes(now, now, now),
                 MemberWatch.begin(sample.members(), now),
                 ProducerWatch.begin(sample.producers().orElseThrow(), now),
                 untraceableTopics,
-                RequestLog.EMPTY.next(sample.requests(), now),
+                RequestLog.EMPTY.update(sample.requests(), now),
                 sample.requests().failures());
     }
 
@@ -90,35 +90,35 @@ record ClientWatch(
      *
      * @param waivedClients the clients that do not restart the quiet time
      */
-    ClientWatch next(ClientSample sample, Set<String> waived, Instant now) {
-        ClientWatch next = new ClientWatch(
-                new Times(times.begun(), now, now),
-                members.next(sample.members(), times.polled()),
-                sample.producers().map(found -> producers.next(found, now)).orElse(producers),
+    ClientWatch update(ClientSample sample, Set<String> waivedClients, Instant now) {
+        ClientWatch updated = new ClientWatch(
+                new WatchTimes(times.begun(), now, now),
+                members.update(sample.members(), times.polled()),
+                sample.producers().map(producerSample -> producers.update(producerSample, now)).orElse(producers),
                 untraceableTopics,
-                requests.next(sample.requests(), now),
+                requests.update(sample.requests(), now),
                 sample.requests().failures());
-        boolean isQuiet = next.requestFailures.isEmpty()
-                && next.listObservations().stream()
-                        .noneMatch(seen -> seen.kind().isTransient() && !waived.contains(seen.name()));
+        boolean isQuiet = updated.requestFailures.isEmpty()
+                && updated.listObservations().stream()
+                        .noneMatch(observation -> observation.kind().isTransient() && !waivedClients.contains(observation.name()));
         return isQuiet
                 ? new ClientWatch(
-                        new Times(times.begun(), quietSince(now), now),
-                        next.members,
-                        next.producers,
+                        new WatchTimes(times.begun(), computeQuietSince(now), now),
+                        updated.members,
+                        updated.producers,
                         untraceableTopics,
-                        next.requests,
+                        updated.requests,
                         List.of())
-                : next;
+                : updated;
     }
 
-    ClientWatch withProducers(ProducerWatch other) {
-        return new ClientWatch(times, members, other, untraceableTopics, requests, requestFailures);
+    ClientWatch withProducers(ProducerWatch newProducers) {
+        return new ClientWatch(times, members, newProducers, untraceableTopics, requests, requestFailures);
     }
 
-    private Instant quietSince(Instant now) {
+    private Instant computeQuietSince(Instant now) {
         Duration interval = Duration.between(times.polled(), now);
-        if (interval.compareTo(LONGEST_INTERVAL) > 0) {
+        if (interval.compareTo(MAX_POLL_GAP) > 0) {
             return now;
         }
         return interval.compareTo(RATE_WINDOW) > 0
@@ -126,7 +126,7 @@ record ClientWatch(
                 : times.quietSince();
     }
 
-    Duration quiet() {
+    Duration quietDuration() {
         return Duration.between(times.quietSince(), times.polled());
     }
 
@@ -138,51 +138,51 @@ record ClientWatch(
 
     /** Lists all observations of clients that may still use the old brokers, ordered by kind and name. */
     List<ClientObservation> listObservations() {
-        List<ClientObservation> all = new ArrayList<>();
-        members.findNotRestarted().forEach(member -> all.add(notRestarted(member.name(), member.describe())));
-        producers.findNotRestarted().forEach(trace -> all.add(notRestarted(trace.name(), trace.description())));
-        requests.sightings().forEach((name, sighting) -> all.add(observeRequests(name, sighting)));
+        List<ClientObservation> observations = new ArrayList<>();
+        members.findNotRestarted().forEach(member -> observations.add(notRestarted(member.name(), member.describe())));
+        producers.findNotRestarted().forEach(trace -> observations.add(notRestarted(trace.name(), trace.description())));
+        requests.sightings().forEach((name, sighting) -> observations.add(observeRequests(name, sighting)));
         members.findRejoined()
-                .forEach(member -> all.add(new ClientObservation(
+                .forEach(member -> observations.add(new ClientObservation(
                         member.name(),
                         Kind.REJOINED,
                         member.describe() + " has restarted, or has only rejoined its group")));
-        untraceableTopics.forEach(topic -> all.add(new ClientObservation(
+        untraceableTopics.forEach(topic -> observations.add(new ClientObservation(
                 ClientNames.ofTopic(topic),
                 Kind.UNTRACEABLE,
                 "producers without idempotence write to " + topic
                         + ", and Convoy cannot see whether they have restarted")));
-        all.sort(Comparator.comparing(ClientObservation::kind)
+        observations.sort(Comparator.comparing(ClientObservation::kind)
                 .thenComparing(ClientObservation::name)
                 .thenComparing(ClientObservation::description));
-        return all;
+        return observations;
     }
 
     private static ClientObservation notRestarted(String name, String description) {
         return new ClientObservation(name, Kind.NOT_RESTARTED, description + ", running since before the cutover");
     }
 
-    private ClientObservation observeRequests(String name, Sighting sighting) {
+    private ClientObservation observeRequests(String name, ClientSighting sighting) {
         boolean isCurrent = sighting.last().equals(times.polled());
-        String brokers = Objection.names(sighting.brokers());
-        String requested = isCurrent
+        String brokers = MigrationBlocker.abbreviateList(sighting.brokers());
+        String requestText = isCurrent
                 ? " still sends requests to " + brokers
                 : " sent requests to " + brokers + ", last seen at " + DurationText.formatInstant(sighting.last());
-        List<String> started = listStartedDuring(name, sighting);
+        List<String> startedClients = listStartedDuring(name, sighting);
         return new ClientObservation(
                 name,
                 isCurrent ? Kind.SENDS_REQUESTS : Kind.SENT_REQUESTS,
-                "client " + name + requested
-                        + (started.isEmpty()
+                "client " + name + requestText
+                        + (startedClients.isEmpty()
                                 ? ""
-                                : " (running, possibly with the old list: " + Objection.names(started) + ")"));
+                                : " (running, possibly with the old list: " + MigrationBlocker.abbreviateList(startedClients) + ")"));
     }
 
     /**
      * Lists the newly started group members and producers that may be the named client. Kafka reports a client id and a
      * host only for group members.
      */
-    private List<String> listStartedDuring(String name, Sighting sighting) {
+    private List<String> listStartedDuring(String name, ClientSighting sighting) {
         Stream<String> consumers = members.findNew()
                 .filter(tracked ->
                         ClientNames.isUser(name) || tracked.member().name().equals(name))

@@ -8,7 +8,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.clients.ProducerReader;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
 import java.time.Duration;
 import java.util.List;
@@ -26,13 +26,13 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
     }
 
     private boolean isQuietTimeOver() {
-        return watch.quiet().compareTo(step.quiet()) >= 0;
+        return watch.quietDuration().compareTo(step.quiet()) >= 0;
     }
 
-    Outcome toWait(StepContext context, Duration checkAgainAfter) {
+    Outcome toWaitingOutcome(StepContext context, Duration checkAgainAfter) {
         if (remaining.stream().anyMatch(observation -> observation.kind().isTransient())) {
             String summary = "Clients that have not left " + step.datacenter() + ": "
-                    + ClientObservation.describe(remaining) + describeFailures()
+                    + ClientObservation.describeAll(remaining) + describeFailures()
                     + ". Restart them with the new bootstrap servers, waive them, or answer this step if all may stay"
                     + describeProducerSearch();
             return askOperator(context, OperatorRequest.Need.ACTION, summary, checkAgainAfter);
@@ -40,59 +40,59 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         if (watch.requestFailures().isEmpty() && !isQuietTimeOver()) {
             return Outcome.waiting(
                     "No client was seen at " + step.datacenter() + " for "
-                            + watch.quiet().toSeconds() + " of " + step.quiet().toSeconds() + " s" + describeDoubts(),
+                            + watch.quietDuration().toSeconds() + " of " + step.quiet().toSeconds() + " s" + describeRemainingClients(),
                     checkAgainAfter);
         }
-        String summary = "No client is seen at " + step.datacenter() + " now" + describeDoubts() + describeFailures()
+        String summary = "No client is seen at " + step.datacenter() + " now" + describeRemainingClients() + describeFailures()
                 + ". Check the clients' bootstrap.servers, then answer this step" + describeProducerSearch();
         return askOperator(context, OperatorRequest.Need.CONFIRMATION, summary, checkAgainAfter);
     }
 
-    private Outcome askOperator(StepContext context, OperatorRequest.Need need, String summary, Duration again) {
-        Optional<OperatorRequest> waivable = StepObjections.raise(
-                        context, summary, ClientObservation.toObjections(remaining), again)
+    private Outcome askOperator(StepContext context, OperatorRequest.Need need, String summary, Duration retryDelay) {
+        Optional<OperatorRequest> waiverRequest = StepObjections.raise(
+                        context, summary, ClientObservation.toObjections(remaining), retryDelay)
                 .map(outcome -> ((Outcome.NeedsOperator) outcome).request());
         OperatorRequest request = new OperatorRequest(
                 need,
-                waivable.map(OperatorRequest::instructions).orElse(List.of()),
-                waivable.flatMap(OperatorRequest::objections));
-        return new Outcome.NeedsOperator(Progress.unmeasured(summary), request, again);
+                waiverRequest.map(OperatorRequest::instructions).orElse(List.of()),
+                waiverRequest.flatMap(OperatorRequest::objections));
+        return new Outcome.NeedsOperator(Progress.unmeasured(summary), request, retryDelay);
     }
 
-    Outcome toObservedEnd(boolean hasWaivers) {
-        String except = hasWaivers ? ", except for waived clients" : "";
+    Outcome toObservedCompletion(boolean hasWaivers) {
+        String waiverSuffix = hasWaivers ? ", except for waived clients" : "";
         return Outcome.done(
                 "No request of a client was seen at the "
                         + Plurals.format(step.brokers().size(), "broker") + " of " + step.datacenter() + " since "
-                        + DurationText.formatInstant(watch.times().begun()) + except,
-                "For " + watch.quiet().toSeconds() + " s, none of the "
+                        + DurationText.formatInstant(watch.times().begun()) + waiverSuffix,
+                "For " + watch.quietDuration().toSeconds() + " s, none of the "
                         + Plurals.format(watch.members().firstIds().size(), "group member")
-                        + " of that time was present and no producer id of that time wrote" + except,
+                        + " of that time was present and no producer id of that time wrote" + waiverSuffix,
                 "Not observable: clients that are switched off, and restarts of producers without idempotence and of"
                         + " consumers without a group");
     }
 
-    Outcome toConfirmedEnd(String comment) {
+    Outcome toConfirmedCompletion(String comment) {
         return Outcome.done(
                 "Confirmed: " + comment,
                 remaining.isEmpty()
-                        ? "No client had been seen for " + watch.quiet().toSeconds() + " s"
-                        : "Clients remaining then: " + ClientObservation.describe(remaining),
+                        ? "No client had been seen for " + watch.quietDuration().toSeconds() + " s"
+                        : "Clients remaining then: " + ClientObservation.describeAll(remaining),
                 watch.listFailures().isEmpty()
                         ? "The request counters of all running old brokers were read"
-                        : "Not observed: " + Objection.names(watch.listFailures()));
+                        : "Not observed: " + MigrationBlocker.abbreviateList(watch.listFailures()));
     }
 
-    private String describeDoubts() {
+    private String describeRemainingClients() {
         return remaining.isEmpty()
                 ? ""
-                : ". These may still have the old bootstrap list: " + ClientObservation.describe(remaining);
+                : ". These may still have the old bootstrap list: " + ClientObservation.describeAll(remaining);
     }
 
     private String describeFailures() {
         return watch.listFailures().isEmpty()
                 ? ""
-                : ". Convoy cannot see all clients: " + Objection.names(watch.listFailures());
+                : ". Convoy cannot see all clients: " + MigrationBlocker.abbreviateList(watch.listFailures());
     }
 
     /**
@@ -101,7 +101,7 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
      */
     private String describeProducerSearch() {
         return remaining.stream()
-                        .anyMatch(observation -> observation.description().contains(ProducerReader.UNNAMED))
+                        .anyMatch(observation -> observation.description().contains(ProducerReader.PRODUCER_ID_PREFIX))
                 ? ". Kafka does not record a producer's client id or host: search the logs of the applications that write"
                         + " to its topics for 'ProducerId set to N' (Java clients)"
                 : "";

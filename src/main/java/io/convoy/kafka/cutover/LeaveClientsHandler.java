@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.clients.BrokerBeans;
+import io.convoy.kafka.clients.BrokerMetricsReader;
 import io.convoy.kafka.clients.ClientNames;
 import io.convoy.kafka.clients.ClientSample;
 import io.convoy.kafka.clients.ClientSampler;
@@ -27,15 +27,15 @@ import java.util.Set;
 @Singleton
 public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
-    private static final Duration LONGEST_POLL_INTERVAL = Duration.ofSeconds(4);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(4);
     private static final int PRODUCER_SAMPLES_PER_QUIET_TIME = 3;
     private static final int POLLS_PER_QUIET_TIME = 10;
 
     private final ClientSampler sampler;
 
     @Inject
-    public LeaveClientsHandler(KafkaConnections connections, BrokerBeans beans) {
-        this(ClientSampler.of(connections, beans));
+    public LeaveClientsHandler(KafkaConnections connections, BrokerMetricsReader metricsReader) {
+        this(ClientSampler.of(connections, metricsReader));
     }
 
     LeaveClientsHandler(ClientSampler sampler) {
@@ -49,30 +49,30 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
     @Override
     public Outcome advance(LeaveClients step, StepContext context) {
-        Set<String> waived = ClientNames.listWaived(context);
-        ClientWatch watch = poll(step, context, waived);
-        watch.keepIn(context.notes());
+        Set<String> waivedClients = ClientNames.listWaived(context);
+        ClientWatch watch = pollClients(step, context, waivedClients);
+        watch.saveTo(context.notes());
         List<ClientObservation> remaining = watch.listObservations().stream()
-                .filter(observation -> !waived.contains(observation.name()))
+                .filter(observation -> !waivedClients.contains(observation.name()))
                 .toList();
         CutoverStatus status = new CutoverStatus(step, watch, remaining);
         if (context.confirmation().isEmpty() && !status.isComplete()) {
-            return status.toWait(context, pollInterval(step));
+            return status.toWaitingOutcome(context, pollInterval(step));
         }
-        context.notes().putMeasurement("clients/cutover", ClientMeasurements.ofCutover(watch, waived));
+        context.notes().putMeasurement("clients/cutover", ClientMeasurements.ofCutover(watch, waivedClients));
         if (context.confirmation().isEmpty()) {
-            return status.toObservedEnd(!waived.isEmpty());
+            return status.toObservedCompletion(!waivedClients.isEmpty());
         }
-        ClientConfirmation.keep(context.notes(), watch);
-        return status.toConfirmedEnd(context.confirmation().get());
+        ClientConfirmation.saveTo(context.notes(), watch);
+        return status.toConfirmedCompletion(context.confirmation().get());
     }
 
-    private ClientWatch poll(LeaveClients step, StepContext context, Set<String> waived) {
-        Optional<ClientWatch> earlier = ClientWatch.find(context.notes());
-        boolean withProducers = earlier.map(watch -> isProducerSampleDue(step, watch, context.now()))
+    private ClientWatch pollClients(LeaveClients step, StepContext context, Set<String> waivedClients) {
+        Optional<ClientWatch> previousWatch = ClientWatch.find(context.notes());
+        boolean withProducers = previousWatch.map(watch -> isProducerSampleDue(step, watch, context.now()))
                 .orElse(true);
-        ClientSample sample = sampler.sample(context.cluster(), step.brokers(), withProducers);
-        return earlier.map(watch -> watch.next(sample, waived, context.now()))
+        ClientSample sample = sampler.sampleClients(context.cluster(), step.brokers(), withProducers);
+        return previousWatch.map(watch -> watch.update(sample, waivedClients, context.now()))
                 .orElseGet(() -> ClientWatch.begin(
                         sample,
                         sampler.findNonIdempotentWrites(context.cluster(), context.now())
@@ -87,7 +87,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
     private static Duration pollInterval(LeaveClients step) {
         return Collections.min(List.of(
-                LONGEST_POLL_INTERVAL,
+                MAX_POLL_INTERVAL,
                 step.quiet().dividedBy(POLLS_PER_QUIET_TIME).plusMillis(100)));
     }
 }

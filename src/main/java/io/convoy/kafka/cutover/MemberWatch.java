@@ -16,45 +16,45 @@ import java.util.stream.Stream;
  * @param firstOrigins the {@linkplain GroupMember#stableKey stable keys} of the members at the first poll
  * @param present the members at the latest poll
  */
-record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<Tracked> present) {
+record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<TrackedMember> present) {
 
     /**
      * A member that was present at the latest poll.
      *
      * @param absentAt the time of the last poll at which this member was absent
      */
-    record Tracked(GroupMember member, Instant absentAt) {}
+    record TrackedMember(GroupMember member, Instant absentAt) {}
 
     static MemberWatch begin(List<GroupMember> members, Instant now) {
         return new MemberWatch(
                 members.stream().map(GroupMember::id).collect(Collectors.toSet()),
-                members.stream().map(GroupMember::origin).collect(Collectors.toSet()),
-                members.stream().map(member -> new Tracked(member, now)).toList());
+                members.stream().map(GroupMember::stableKey).collect(Collectors.toSet()),
+                members.stream().map(member -> new TrackedMember(member, now)).toList());
     }
 
-    MemberWatch next(List<GroupMember> members, Instant previousPoll) {
+    MemberWatch update(List<GroupMember> members, Instant previousPoll) {
         Map<String, Instant> absentAt = new HashMap<>();
         present.forEach(tracked -> absentAt.put(tracked.member().id(), tracked.absentAt()));
         return new MemberWatch(
                 firstIds,
                 firstOrigins,
                 members.stream()
-                        .map(member -> new Tracked(member, absentAt.getOrDefault(member.id(), previousPoll)))
+                        .map(member -> new TrackedMember(member, absentAt.getOrDefault(member.id(), previousPoll)))
                         .toList());
     }
 
     Stream<GroupMember> findNotRestarted() {
-        return present.stream().map(Tracked::member).filter(member -> firstIds.contains(member.id()));
+        return present.stream().map(TrackedMember::member).filter(member -> firstIds.contains(member.id()));
     }
 
     /**
      * Finds members that have a new id but a known stable key. They may have rejoined their group without restarting.
      */
     Stream<GroupMember> findRejoined() {
-        return findNew().map(Tracked::member).filter(member -> firstOrigins.contains(member.origin()));
+        return findNew().map(TrackedMember::member).filter(member -> firstOrigins.contains(member.stableKey()));
     }
 
-    Stream<Tracked> findNew() {
+    Stream<TrackedMember> findNew() {
         return present.stream()
                 .filter(tracked -> !firstIds.contains(tracked.member().id()));
     }

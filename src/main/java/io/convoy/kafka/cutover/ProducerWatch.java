@@ -19,43 +19,43 @@ import java.util.stream.Stream;
  * @param failure the reason why the latest sample is empty
  */
 record ProducerWatch(
-        Instant sampledAt, Map<String, Tracked> known, List<ProducerTrace> writing, Optional<String> failure) {
+        Instant sampledAt, Map<String, TrackedProducer> known, List<ProducerTrace> writing, Optional<String> failure) {
 
     /**
      * The last known position of one producer.
      *
      * @param appearance when the producer first wrote; empty if it was already in the first sample
      */
-    record Tracked(long position, Optional<Appearance> appearance) {}
+    record TrackedProducer(long position, Optional<Appearance> appearance) {}
 
     /** The times of the two samples between which a producer wrote for the first time. */
     record Appearance(Instant after, Instant before) {}
 
     static ProducerWatch begin(ProducerSample sample, Instant now) {
-        Map<String, Tracked> known = new HashMap<>();
-        sample.traces().forEach(trace -> known.put(trace.identity(), new Tracked(trace.position(), Optional.empty())));
+        Map<String, TrackedProducer> known = new HashMap<>();
+        sample.traces().forEach(trace -> known.put(trace.identity(), new TrackedProducer(trace.position(), Optional.empty())));
         return new ProducerWatch(now, known, List.of(), sample.failure());
     }
 
-    ProducerWatch next(ProducerSample sample, Instant now) {
+    ProducerWatch update(ProducerSample sample, Instant now) {
         if (sample.failure().isPresent()) {
             return new ProducerWatch(now, known, List.of(), sample.failure());
         }
         if (failure.isPresent() && known.isEmpty()) {
             return begin(sample, now);
         }
-        Map<String, Tracked> current = new HashMap<>();
-        List<ProducerTrace> wrote = new ArrayList<>();
+        Map<String, TrackedProducer> current = new HashMap<>();
+        List<ProducerTrace> activeProducers = new ArrayList<>();
         for (ProducerTrace trace : sample.traces()) {
-            Tracked earlier = known.get(trace.identity());
+            TrackedProducer previous = known.get(trace.identity());
             Optional<Appearance> appearance =
-                    earlier == null ? Optional.of(new Appearance(sampledAt, now)) : earlier.appearance();
-            current.put(trace.identity(), new Tracked(trace.position(), appearance));
-            if (earlier == null || earlier.position() != trace.position()) {
-                wrote.add(trace);
+                    previous == null ? Optional.of(new Appearance(sampledAt, now)) : previous.appearance();
+            current.put(trace.identity(), new TrackedProducer(trace.position(), appearance));
+            if (previous == null || previous.position() != trace.position()) {
+                activeProducers.add(trace);
             }
         }
-        return new ProducerWatch(now, current, wrote, Optional.empty());
+        return new ProducerWatch(now, current, activeProducers, Optional.empty());
     }
 
     Stream<ProducerTrace> findNotRestarted() {
@@ -71,6 +71,6 @@ record ProducerWatch(
     }
 
     private Optional<Appearance> findAppearance(ProducerTrace trace) {
-        return Optional.ofNullable(known.get(trace.identity())).flatMap(Tracked::appearance);
+        return Optional.ofNullable(known.get(trace.identity())).flatMap(TrackedProducer::appearance);
     }
 }

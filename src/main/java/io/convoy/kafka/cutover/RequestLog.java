@@ -16,28 +16,28 @@ import java.util.stream.Stream;
  * @param counters the latest request counters of each broker
  * @param sightings the sightings by client name
  */
-record RequestLog(Map<String, Counters> counters, Map<String, Sighting> sightings) {
+record RequestLog(Map<String, BrokerCounters> counters, Map<String, ClientSighting> sightings) {
 
     static final RequestLog EMPTY = new RequestLog(Map.of(), Map.of());
 
     /** A broker deletes a counter after an hour without requests. It checks for that every 30 seconds. */
     private static final Duration COUNTER_LIFETIME = Duration.ofMinutes(62);
 
-    record Counters(Instant readAt, Set<String> clients) {
+    record BrokerCounters(Instant readAt, Set<String> clients) {
 
         /**
          * Returns whether a counter that exists now for the client proves that it sent a request after this reading.
          */
-        boolean isNew(String client, Instant now) {
+        boolean provesNewRequest(String client, Instant now) {
             return !clients.contains(client) || readAt.plus(COUNTER_LIFETIME).isBefore(now);
         }
     }
 
     /** The first and the last poll that saw requests of one client. */
-    record Sighting(List<String> brokers, Instant first, Instant last) {
+    record ClientSighting(List<String> brokers, Instant first, Instant last) {
 
-        Sighting merge(Sighting later) {
-            return new Sighting(
+        ClientSighting merge(ClientSighting later) {
+            return new ClientSighting(
                     Stream.concat(brokers.stream(), later.brokers.stream())
                             .distinct()
                             .sorted()
@@ -47,17 +47,17 @@ record RequestLog(Map<String, Counters> counters, Map<String, Sighting> sighting
         }
     }
 
-    RequestLog next(RequestSample sample, Instant now) {
-        Map<String, Counters> readings = new TreeMap<>(counters);
-        Map<String, Sighting> seen = new TreeMap<>(sightings);
+    RequestLog update(RequestSample sample, Instant now) {
+        Map<String, BrokerCounters> readings = new TreeMap<>(counters);
+        Map<String, ClientSighting> newSightings = new TreeMap<>(sightings);
         sample.counters().forEach((broker, clients) -> {
-            Counters earlier = readings.put(broker, new Counters(now, Set.copyOf(clients.keySet())));
+            BrokerCounters previous = readings.put(broker, new BrokerCounters(now, Set.copyOf(clients.keySet())));
             clients.forEach((client, isRecent) -> {
-                if (isRecent || (earlier != null && earlier.isNew(client, now))) {
-                    seen.merge(client, new Sighting(List.of(broker), now, now), Sighting::merge);
+                if (isRecent || (previous != null && previous.provesNewRequest(client, now))) {
+                    newSightings.merge(client, new ClientSighting(List.of(broker), now, now), ClientSighting::merge);
                 }
             });
         });
-        return new RequestLog(readings, seen);
+        return new RequestLog(readings, newSightings);
     }
 }

@@ -8,11 +8,11 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.clients.BrokerBeans;
+import io.convoy.kafka.clients.BrokerMetricsReader;
 import io.convoy.kafka.clients.ClientNames;
 import io.convoy.kafka.clients.ClientSample;
 import io.convoy.kafka.clients.ClientSampler;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
 import io.convoy.plan.model.KafkaStep.NameClients;
@@ -39,10 +39,10 @@ public class ReturnedClientsGuard implements DeletionGuard {
      * How long a successful check is reused. A check reads every partition, and the step is polled often while brokers
      * stop.
      */
-    private static final Duration VALID_FOR = Duration.ofSeconds(30);
+    private static final Duration CLEARANCE_VALIDITY = Duration.ofSeconds(30);
 
-    private static final Duration CHECK_AGAIN = Duration.ofSeconds(10);
-    private static final String NOTE = "kafka-clients/clearance";
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final String NOTE_KEY = "kafka-clients/clearance";
 
     /** The latest check that had no objection, and the old brokers that were running then. */
     record Clearance(Instant at, Set<Integer> brokers) {}
@@ -50,8 +50,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
     private final ClientSampler sampler;
 
     @Inject
-    public ReturnedClientsGuard(KafkaConnections connections, BrokerBeans beans) {
-        this(ClientSampler.of(connections, beans));
+    public ReturnedClientsGuard(KafkaConnections connections, BrokerMetricsReader metricsReader) {
+        this(ClientSampler.of(connections, metricsReader));
     }
 
     ReturnedClientsGuard(ClientSampler sampler) {
@@ -80,37 +80,37 @@ public class ReturnedClientsGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         LeaveClients cutover = findCutover(step, position).orElseThrow();
-        Optional<Clearance> clearance = context.notes().find(NOTE, Clearance.class);
+        Optional<Clearance> clearance = context.notes().find(NOTE_KEY, Clearance.class);
         if (clearance
-                .filter(last -> last.at().plus(VALID_FOR).isAfter(context.now()))
+                .filter(last -> last.at().plus(CLEARANCE_VALIDITY).isAfter(context.now()))
                 .isPresent()) {
             return Optional.empty();
         }
-        Set<Integer> running = cutover.brokers().stream().map(PlannedBroker::id).collect(Collectors.toSet());
-        running.retainAll(sampler.listLiveBrokers(context.cluster()));
-        boolean hasStopBegun = running.isEmpty()
+        Set<Integer> runningBrokers = cutover.brokers().stream().map(PlannedBroker::id).collect(Collectors.toSet());
+        runningBrokers.retainAll(sampler.listLiveBrokers(context.cluster()));
+        boolean hasStopBegun = runningBrokers.isEmpty()
                 || clearance
-                        .filter(last -> !running.containsAll(last.brokers()))
+                        .filter(last -> !runningBrokers.containsAll(last.brokers()))
                         .isPresent();
         if (hasStopBegun) {
             return Optional.empty();
         }
         Optional<Outcome> obstacle = checkClients(cutover, position, context);
         if (obstacle.isEmpty()) {
-            context.notes().put(NOTE, new Clearance(context.now(), running));
+            context.notes().put(NOTE_KEY, new Clearance(context.now(), runningBrokers));
         }
         return obstacle;
     }
 
     private Optional<Outcome> checkClients(LeaveClients cutover, Position position, StepContext context) {
-        Set<String> waived = ClientNames.listWaived(context);
-        ClientWatch watch = poll(cutover, context, waived);
+        Set<String> waivedClients = ClientNames.listWaived(context);
+        ClientWatch watch = pollClients(cutover, context, waivedClients);
         Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
-        Set<String> confirmed = confirmation.map(ClientConfirmation::clients).orElse(Set.of());
+        Set<String> confirmedClients = confirmation.map(ClientConfirmation::clients).orElse(Set.of());
         // The operator's answer covers every client that was running at that time, including idle ones.
         List<ClientObservation> remaining = watch.listObservations().stream()
-                .filter(seen -> !waived.contains(seen.name()) && !confirmed.contains(seen.name()))
-                .filter(seen -> confirmation.isEmpty() || seen.kind().isRequest())
+                .filter(observation -> !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))
+                .filter(observation -> confirmation.isEmpty() || observation.kind().isRequest())
                 .toList();
         List<StepObjection> objections = new ArrayList<>(ClientObservation.toObjections(remaining));
         boolean mustSeeAll = isCountingRequests(position)
@@ -119,18 +119,18 @@ public class ReturnedClientsGuard implements DeletionGuard {
             objections.add(StepObjection.waivable(
                     ClientNames.TYPE,
                     "(unobserved)",
-                    "Convoy cannot see all clients: " + Objection.names(watch.listFailures())));
+                    "Convoy cannot see all clients: " + MigrationBlocker.abbreviateList(watch.listFailures())));
         }
         Optional<Outcome> obstacle = StepObjections.raise(
                 context,
                 "The brokers of " + cutover.datacenter() + " keep running, because clients may still depend on them: "
-                        + Objection.names(
+                        + MigrationBlocker.abbreviateList(
                                 objections.stream().map(StepObjection::name).toList())
                         + ". Check their bootstrap.servers, then waive them",
                 objections,
-                CHECK_AGAIN);
+                RECHECK_INTERVAL);
         if (obstacle.isEmpty()) {
-            context.notes().putMeasurement("clients/retirement", ClientMeasurements.ofRetirement(watch, waived));
+            context.notes().putMeasurement("clients/retirement", ClientMeasurements.ofRetirement(watch, waivedClients));
         }
         return obstacle;
     }
@@ -139,13 +139,13 @@ public class ReturnedClientsGuard implements DeletionGuard {
      * Samples the clients and updates the stored watch. A run from an earlier release has no stored watch, so its
      * running clients cannot be distinguished from restarted ones.
      */
-    private ClientWatch poll(LeaveClients cutover, StepContext context, Set<String> waived) {
+    private ClientWatch pollClients(LeaveClients cutover, StepContext context, Set<String> waivedClients) {
         ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
-        ClientSample sample = sampler.sample(context.cluster(), cutover.brokers(), true);
-        ClientWatch watch = earlier.next(sample, waived, context.now());
+        ClientSample sample = sampler.sampleClients(context.cluster(), cutover.brokers(), true);
+        ClientWatch watch = earlier.update(sample, waivedClients, context.now());
         // Each check compares producers with the cutover's last sample, so that a producer that wrote only once remains
         // an objection.
-        watch.withProducers(earlier.producers()).keepIn(context.notes());
+        watch.withProducers(earlier.producers()).saveTo(context.notes());
         return watch;
     }
 

@@ -1,10 +1,10 @@
 package io.convoy.kafka.discovery;
 
-import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.ClusterStateReader;
 import io.convoy.kafka.client.LiveCluster;
-import io.convoy.kafka.client.LiveGroups;
+import io.convoy.kafka.client.GroupReader;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.apache.kafka.clients.admin.SupportedVersionRange;
  * @param listeners the client listeners by name, with their security protocols
  */
 record BrokerFacts(
-        String version, boolean isVersionGuessed, String zookeeper, int groups, Map<String, String> listeners) {
+        String version, boolean isVersionGuessed, String zooKeeperConnect, int groupCount, Map<String, String> listeners) {
 
     private static final String METADATA_VERSION = "metadata.version";
 
@@ -33,55 +33,55 @@ record BrokerFacts(
      * Maps the first {@code metadata.version} level of each Kafka release to that release (see {@code MetadataVersion}
      * in Kafka's sources).
      */
-    private static final TreeMap<Short, String> VERSIONS = new TreeMap<>(Map.ofEntries(
-            level(7, "3.3"),
-            level(8, "3.4"),
-            level(9, "3.5"),
-            level(12, "3.6"),
-            level(15, "3.7"),
-            level(20, "3.8"),
-            level(21, "3.9"),
-            level(22, "4.0"),
-            level(26, "4.1"),
-            level(28, "4.2"),
-            level(30, "4.3"),
-            level(31, "4.4")));
+    private static final TreeMap<Short, String> VERSION_BY_METADATA_LEVEL = new TreeMap<>(Map.ofEntries(
+            versionEntry(7, "3.3"),
+            versionEntry(8, "3.4"),
+            versionEntry(9, "3.5"),
+            versionEntry(12, "3.6"),
+            versionEntry(15, "3.7"),
+            versionEntry(20, "3.8"),
+            versionEntry(21, "3.9"),
+            versionEntry(22, "4.0"),
+            versionEntry(26, "4.1"),
+            versionEntry(28, "4.2"),
+            versionEntry(30, "4.3"),
+            versionEntry(31, "4.4")));
 
-    private static Map.Entry<Short, String> level(int level, String version) {
+    private static Map.Entry<Short, String> versionEntry(int level, String version) {
         return Map.entry((short) level, version);
     }
 
-    static BrokerFacts read(LiveCluster live) {
-        BrokerId first = live.brokers().ids().stream()
+    static BrokerFacts read(LiveCluster liveCluster) {
+        BrokerId firstBroker = liveCluster.readLiveBrokers().ids().stream()
                 .sorted()
                 .map(BrokerId::new)
                 .findFirst()
                 .orElseThrow(() -> new UnreachableKafkaException("None of its brokers is up"));
-        BrokerFile file = BrokerFile.ofFirst(live.brokerFiles(List.of(first)));
+        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerFiles(List.of(firstBroker)));
         return of(
-                file,
-                live.through(BrokerFacts::newestMetadataLevel),
-                live.through(LiveGroups::described).size());
+                configuration,
+                liveCluster.withAdmin(BrokerFacts::readNewestMetadataLevel),
+                liveCluster.withAdmin(GroupReader::describeConsumerGroups).size());
     }
 
     /** Takes the version from the newest metadata level that the broker supports, or else from its defaults. */
-    static BrokerFacts of(BrokerFile file, Optional<Short> newestMetadataLevel, int groups) {
+    static BrokerFacts of(BrokerConfiguration configuration, Optional<Short> newestMetadataLevel, int groupCount) {
         Optional<String> release = newestMetadataLevel
-                .map(VERSIONS::floorEntry)
+                .map(VERSION_BY_METADATA_LEVEL::floorEntry)
                 .map(Map.Entry::getValue)
-                .or(() -> file.running().release());
-        String protocol = file.running().effective().getOrDefault("inter.broker.protocol.version", "0.0");
+                .or(() -> configuration.runtime().release());
+        String protocol = configuration.runtime().effective().getOrDefault("inter.broker.protocol.version", "0.0");
         return new BrokerFacts(
                 release.orElseGet(() -> protocol.replaceFirst("-.*", "")),
                 release.isEmpty(),
-                file.find("zookeeper.connect").orElse(""),
-                groups,
-                file.listeners());
+                configuration.find("zookeeper.connect").orElse(""),
+                groupCount,
+                configuration.listeners());
     }
 
-    private static Optional<Short> newestMetadataLevel(Admin admin, KafkaLook.Answers answers) {
+    private static Optional<Short> readNewestMetadataLevel(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         FeatureMetadata features =
-                answers.of(admin.describeFeatures().featureMetadata(), "describing the features of the brokers");
+                awaiter.await(admin.describeFeatures().featureMetadata(), "describing the features of the brokers");
         return Optional.ofNullable(features.supportedFeatures().get(METADATA_VERSION))
                 .map(SupportedVersionRange::maxVersion);
     }

@@ -26,23 +26,23 @@ final class KafkaDiscovery implements ClusterDiscovery {
     }
 
     @Override
-    public Cluster discoverCluster(Access way) {
+    public Cluster discoverCluster(Access access) {
         try {
-            return connections.once(KafkaConnection.to(way), live -> read(live, way));
+            return connections.withTemporaryConnection(KafkaConnection.forAccess(access), liveCluster -> readCluster(liveCluster, access));
         } catch (UnreachableKafkaException e) {
-            throw refusal(way, String.valueOf(e.getMessage()));
+            throw unreadableCluster(access, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             // For example, a rack may have a name that the inventory does not allow.
-            throw refusal(way, "its names are not valid in an inventory: " + e.getMessage());
+            throw unreadableCluster(access, "its names are not valid in an inventory: " + e.getMessage());
         }
     }
 
-    private static Cluster read(LiveCluster live, Access way) {
-        return DiscoveredKafka.of(live.look(), live.quorum(), BrokerFacts.read(live), way);
+    private static Cluster readCluster(LiveCluster liveCluster, Access access) {
+        return KafkaToInventoryMapper.toCluster(liveCluster.readState(), liveCluster.readQuorum(), BrokerFacts.read(liveCluster), access);
     }
 
-    private static Refusal refusal(Access way, String why) {
+    private static Refusal unreadableCluster(Access access, String reason) {
         return Refusal.invalidAt(
-                "/address", "The cluster at " + way.contactPoints().get(0) + " could not be read: " + why);
+                "/address", "The cluster at " + access.contactPoints().get(0) + " could not be read: " + reason);
     }
 }

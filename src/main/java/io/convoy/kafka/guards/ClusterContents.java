@@ -23,7 +23,7 @@ interface ClusterContents extends LogReader {
      * Reads which topics in these brokers' log directories are hidden from Convoy. See {@link
      * io.convoy.kafka.acls.AclReader#readVisibility(Collection, Set)}.
      */
-    TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects);
+    TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspectTopics);
 
     /** Reads the offset range of every partition, except those of internal topics. */
     Map<PartitionId, LogSpan> readLogs();
@@ -40,12 +40,12 @@ interface ClusterContents extends LogReader {
     Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source);
 
     /** Opens the clusters of a run. */
-    interface Source {
+    interface Factory {
 
         /** Opens the one cluster to which old and new brokers belong. */
         ClusterContents openShared(Cluster cluster);
 
         /** Opens the source or the destination of a two-cluster migration. */
-        ClusterContents open(Cluster cluster, String datacenter);
+        ClusterContents openSide(Cluster cluster, String datacenter);
     }
 }

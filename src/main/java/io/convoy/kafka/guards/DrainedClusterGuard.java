@@ -10,8 +10,8 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ReadingView;
-import io.convoy.kafka.twoclusters.Drain;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.twoclusters.DrainStatus;
 import io.convoy.kafka.twoclusters.EndOffsets;
 import io.convoy.kafka.twoclusters.GroupWaivers;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -34,17 +34,17 @@ import java.util.stream.Stream;
 @Singleton
 public final class DrainedClusterGuard implements DeletionGuard {
 
-    private final ClusterContents.Source clusters;
-    private final Teardown teardown;
+    private final ClusterContents.Factory clusters;
+    private final ClusterTeardownCheck teardown;
 
     @Inject
     public DrainedClusterGuard(KafkaConnections connections, ProvisionerSelector provisioners) {
-        this(LiveContents.of(connections), provisioners);
+        this(LiveClusterContents.createFactory(connections), provisioners);
     }
 
-    DrainedClusterGuard(ClusterContents.Source clusters, ProvisionerSelector provisioners) {
+    DrainedClusterGuard(ClusterContents.Factory clusters, ProvisionerSelector provisioners) {
         this.clusters = clusters;
-        this.teardown = new Teardown(provisioners);
+        this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
     @Override
@@ -62,8 +62,8 @@ public final class DrainedClusterGuard implements DeletionGuard {
         boolean mayHoldData = datacenter.equals(run.source())
                 || TwoClusterRun.mayDestinationHoldData(position.plan(), context.notes());
         return step instanceof RetireNodes retire
-                ? teardown.check(retire, mayHoldData, context, () -> prove(datacenter, run, context))
-                : prove(datacenter, run, context);
+                ? teardown.check(retire, mayHoldData, context, () -> verifyDrained(datacenter, run, context))
+                : verifyDrained(datacenter, run, context);
     }
 
     private static Optional<String> findDatacenter(Step step, TwoClusterRun run) {
@@ -74,19 +74,19 @@ public final class DrainedClusterGuard implements DeletionGuard {
                         .findFirst();
     }
 
-    private Optional<Outcome> prove(String datacenter, TwoClusterRun run, StepContext context) {
-        ClusterContents contents = clusters.open(context.cluster(), datacenter);
+    private Optional<Outcome> verifyDrained(String datacenter, TwoClusterRun run, StepContext context) {
+        ClusterContents contents = clusters.openSide(context.cluster(), datacenter);
         TopicLosses losses = new TopicLosses(datacenter, context);
-        Optional<Outcome> hidden = losses.checkLogDirectories(contents);
-        DestinationInUse.keep(context.notes());
-        if (hidden.isPresent()) {
-            return hidden;
+        Optional<Outcome> hiddenTopicsOutcome = losses.checkLogDirectories(contents);
+        DestinationInUse.recordIn(context.notes());
+        if (hiddenTopicsOutcome.isPresent()) {
+            return hiddenTopicsOutcome;
         }
         // The logs are read last, so that as little time as possible passes before the deletion.
         List<GroupState> groups = contents.readGroups();
         Map<PartitionId, LogSpan> logs = new HashMap<>(contents.readLogs());
         logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));
-        Drain drain = Drain.of(contents, new ReadingView(logs, groups));
+        DrainStatus drain = DrainStatus.of(contents, new ConsumptionSnapshot(logs, groups));
         EndOffsets ends = EndOffsets.observe(datacenter, logs, drain.listDrainedTopics(), context);
         drain.listUnreadTopics().stream()
                 .filter(topic -> !ends.wasDrained(topic))
@@ -107,10 +107,10 @@ public final class DrainedClusterGuard implements DeletionGuard {
                                 context.now()));
         List<StepObjection> lags = new TreeMap<>(drain.describeLags())
                 .entrySet().stream()
-                        .map(lag -> GroupWaivers.objectTo(lag.getKey(), lag.getValue()))
+                        .map(lag -> GroupWaivers.toObjection(lag.getKey(), lag.getValue()))
                         .toList();
         boolean needsQuiet = datacenter.equals(run.source()) || !ends.isUnused();
-        return losses.raise(
+        return losses.raiseObjections(
                         "Move its producers away and let the consumers read it to the end; the step then"
                                 + " continues by itself.",
                         lags)

@@ -17,17 +17,17 @@ import java.util.Set;
  */
 record HiddenTopics(List<String> names) {
 
-    static final Duration RECHECK = Duration.ofSeconds(5);
+    static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** Reads the log directories of these brokers, and stores the result for later polls and for the evidence. */
-    static TopicVisibility read(
+    static TopicVisibility readVisibility(
             ClusterContents contents, Collection<Integer> brokers, String datacenter, StepContext context) {
         String key = "kafka/hidden-topics/" + datacenter;
-        List<String> known = context.notes()
+        List<String> knownTopics = context.notes()
                 .find(key, HiddenTopics.class)
                 .map(HiddenTopics::names)
                 .orElse(List.of());
-        TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(known));
+        TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(knownTopics));
         context.notes().put(key, new HiddenTopics(List.copyOf(visibility.hidden())));
         // Partial readings, taken while brokers stop, use their own key so that the last complete reading stays in the
         // evidence.
@@ -42,11 +42,11 @@ record HiddenTopics(List<String> names) {
         return visibility;
     }
 
-    static Optional<Outcome> raise(TopicVisibility visibility, int expectedBrokers, StepContext context) {
+    static Optional<Outcome> raiseObjections(TopicVisibility visibility, int expectedBrokers, StepContext context) {
         return StepObjections.raise(
                 context,
                 "Nothing is deleted, because ACLs hide topics from Convoy. " + LoginRights.HOW_TO_GRANT,
                 visibility.listLosses(expectedBrokers),
-                RECHECK);
+                RECHECK_INTERVAL);
     }
 }

@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 @Singleton
 public final class HiddenTopicsGuard implements DeletionGuard {
 
-    private final ClusterContents.Source clusters;
+    private final ClusterContents.Factory clusters;
 
     @Inject
     public HiddenTopicsGuard(KafkaConnections connections) {
-        this(LiveContents.of(connections));
+        this(LiveClusterContents.createFactory(connections));
     }
 
-    HiddenTopicsGuard(ClusterContents.Source clusters) {
+    HiddenTopicsGuard(ClusterContents.Factory clusters) {
         this.clusters = clusters;
     }
 
@@ -56,9 +56,9 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         ClusterContents contents = clusters.openShared(context.cluster());
         String datacenter = findDatacenter(step, position.plan()).orElseThrow();
-        Set<Integer> leaving = listLeaving(step, contents);
-        int expected = step instanceof RetireNodes retire ? retire.nodes().size() : leaving.size();
-        return HiddenTopics.raise(HiddenTopics.read(contents, leaving, datacenter, context), expected, context);
+        Set<Integer> leavingBrokers = listLeavingBrokers(step, contents);
+        int expectedBrokers = step instanceof RetireNodes retire ? retire.nodes().size() : leavingBrokers.size();
+        return HiddenTopics.raiseObjections(HiddenTopics.readVisibility(contents, leavingBrokers, datacenter, context), expectedBrokers, context);
     }
 
     private static Optional<String> findDatacenter(Step step, ChangePlan plan) {
@@ -91,20 +91,20 @@ public final class HiddenTopicsGuard implements DeletionGuard {
         return step instanceof LeaveBrokers leave ? leave.brokers().stream() : Stream.empty();
     }
 
-    private static Set<Integer> listLeaving(Step step, ClusterContents contents) {
+    private static Set<Integer> listLeavingBrokers(Step step, ClusterContents contents) {
         if (!(step instanceof RetireNodes retire)) {
             return listBrokers(step).map(PlannedBroker::id).collect(Collectors.toSet());
         }
         // A node that was recreated may run under another id than the plan's.
-        Set<Integer> leaving = new TreeSet<>();
+        Set<Integer> leavingBrokers = new TreeSet<>();
         Set<String> hosts = new HashSet<>();
         for (PlannedNode node : retire.nodes()) {
-            node.number().ifPresent(leaving::add);
+            node.number().ifPresent(leavingBrokers::add);
             node.address().ifPresent(hosts::add);
         }
         contents.readBrokers().brokers().stream()
                 .filter(broker -> hosts.contains(broker.host()))
-                .forEach(broker -> leaving.add(broker.id().value()));
-        return leaving;
+                .forEach(broker -> leavingBrokers.add(broker.id().value()));
+        return leavingBrokers;
     }
 }

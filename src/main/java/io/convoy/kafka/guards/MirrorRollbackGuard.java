@@ -34,22 +34,22 @@ import java.util.function.Function;
 @Singleton
 public final class MirrorRollbackGuard implements DeletionGuard {
 
-    private static final String BASELINE = "kafka/ends-after-mirror";
+    private static final String BASELINE_KEY = "kafka/ends-after-mirror";
 
-    private final ClusterContents.Source clusters;
-    private final Teardown teardown;
+    private final ClusterContents.Factory clusters;
+    private final ClusterTeardownCheck teardown;
 
     /** The destination's end offsets, by partition, at the first check after MirrorMaker stopped. */
     record Baseline(Map<String, Long> ends, Instant at) {}
 
     @Inject
     public MirrorRollbackGuard(KafkaConnections connections, ProvisionerSelector provisioners) {
-        this(LiveContents.of(connections), provisioners);
+        this(LiveClusterContents.createFactory(connections), provisioners);
     }
 
-    MirrorRollbackGuard(ClusterContents.Source clusters, ProvisionerSelector provisioners) {
+    MirrorRollbackGuard(ClusterContents.Factory clusters, ProvisionerSelector provisioners) {
         this.clusters = clusters;
-        this.teardown = new Teardown(provisioners);
+        this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
     @Override
@@ -67,27 +67,27 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                 (RetireNodes) step,
                 TwoClusterRun.mayDestinationHoldData(position.plan(), context.notes()),
                 context,
-                () -> prove(run, context));
+                () -> verifyOnlyCopies(run, context));
     }
 
-    private Optional<Outcome> prove(TwoClusterRun run, StepContext context) {
-        ClusterContents destination = clusters.open(context.cluster(), run.destination());
+    private Optional<Outcome> verifyOnlyCopies(TwoClusterRun run, StepContext context) {
+        ClusterContents destination = clusters.openSide(context.cluster(), run.destination());
         TopicLosses losses = new TopicLosses(run.destination(), context);
-        Optional<Outcome> hidden = losses.checkLogDirectories(destination);
-        DestinationInUse.keep(context.notes());
-        if (hidden.isPresent()) {
-            return hidden;
+        Optional<Outcome> hiddenTopicsOutcome = losses.checkLogDirectories(destination);
+        DestinationInUse.recordIn(context.notes());
+        if (hiddenTopicsOutcome.isPresent()) {
+            return hiddenTopicsOutcome;
         }
         Map<PartitionId, LogSpan> logs = new TreeMap<>(destination.readLogs());
         logs.entrySet()
                 .removeIf(log -> log.getValue().isEmpty()
                         || losses.isAccepted(log.getKey().topic()));
-        Baseline baseline = findBaseline(logs, context);
+        Baseline baseline = getOrCreateBaseline(logs, context);
         if (!logs.isEmpty()) {
-            addOwnRecords(run, destination, logs, baseline, losses);
+            addUnmirroredRecords(run, destination, logs, baseline, losses);
             // This fails unless every partition of the source has a leader. Until then the copies may be all that is
             // left.
-            clusters.open(context.cluster(), run.source()).readLogs();
+            clusters.openSide(context.cluster(), run.source()).readLogs();
         }
         context.notes()
                 .putMeasurement(
@@ -106,7 +106,7 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                                                 "Empty topics, and topics that an override named as"
                                                         + " lost, are left out."),
                                         context.now()));
-        return losses.raise(
+        return losses.raiseObjections(
                         "Move its producers back to " + run.source()
                                 + " and copy their records there. Then delete these topics in " + run.destination()
                                 + ".",
@@ -114,17 +114,17 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                 .or(() -> logs.isEmpty() ? Optional.empty() : losses.awaitQuiet(baseline.at(), run.quiet()));
     }
 
-    private static Baseline findBaseline(Map<PartitionId, LogSpan> logs, StepContext context) {
-        return context.notes().find(BASELINE, Baseline.class).orElseGet(() -> {
+    private static Baseline getOrCreateBaseline(Map<PartitionId, LogSpan> logs, StepContext context) {
+        return context.notes().find(BASELINE_KEY, Baseline.class).orElseGet(() -> {
             Map<String, Long> ends = new TreeMap<>();
             logs.forEach((partition, log) -> ends.put(partition.toString(), log.end()));
-            Baseline first = new Baseline(ends, context.now());
-            context.notes().put(BASELINE, first);
-            return first;
+            Baseline newBaseline = new Baseline(ends, context.now());
+            context.notes().put(BASELINE_KEY, newBaseline);
+            return newBaseline;
         });
     }
 
-    private static void addOwnRecords(
+    private static void addUnmirroredRecords(
             TwoClusterRun run,
             ClusterContents destination,
             Map<PartitionId, LogSpan> logs,
@@ -133,16 +133,16 @@ public final class MirrorRollbackGuard implements DeletionGuard {
         destination
                 .listTopicsWithOtherProducers(logs.keySet(), run.source())
                 .forEach(topic -> losses.add(topic, "A producer other than MirrorMaker has written to it"));
-        Function<PartitionId, Optional<Long>> copied = destination.readCopiedOffsets(run.source());
+        Function<PartitionId, Optional<Long>> copiedOffsets = destination.readCopiedOffsets(run.source());
         String prefix = run.mirrorPrefix().orElseThrow();
         logs.forEach((partition, log) -> {
             boolean isCopy = partition.topic().startsWith(prefix)
                     && partition.topic().length() > prefix.length()
-                    && copied.apply(new PartitionId(
+                    && copiedOffsets.apply(new PartitionId(
                                     partition.topic().substring(prefix.length()), partition.partition()))
                             .isPresent();
-            long from = Math.max(log.start(), isCopy ? baseline.ends().getOrDefault(partition.toString(), 0L) : 0);
-            if (from < log.end() && !destination.isReadTo(partition, from, log.end())) {
+            long fromOffset = Math.max(log.start(), isCopy ? baseline.ends().getOrDefault(partition.toString(), 0L) : 0);
+            if (fromOffset < log.end() && !destination.hasNoRecordsBetween(partition, fromOffset, log.end())) {
                 losses.add(partition.topic(), "It holds records that are not copies of " + run.source());
             }
         });

@@ -10,10 +10,10 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.twoclusters.EndOffsets;
 import io.convoy.kafka.twoclusters.MirrorBacklog;
-import io.convoy.kafka.twoclusters.MirrorKeeper;
+import io.convoy.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.Step;
 import io.convoy.provision.ProvisionerSelector;
@@ -35,21 +35,21 @@ import java.util.function.Function;
 @Singleton
 public final class MirroredSourceGuard implements DeletionGuard {
 
-    private final ClusterContents.Source clusters;
-    private final Teardown teardown;
+    private final ClusterContents.Factory clusters;
+    private final ClusterTeardownCheck teardown;
     private final BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning;
 
     @Inject
-    public MirroredSourceGuard(KafkaConnections connections, ProvisionerSelector provisioners, MirrorKeeper keeper) {
-        this(LiveContents.of(connections), provisioners, keeper::keepRunning);
+    public MirroredSourceGuard(KafkaConnections connections, ProvisionerSelector provisioners, MirrorMakerReconciler reconciler) {
+        this(LiveClusterContents.createFactory(connections), provisioners, reconciler::keepRunning);
     }
 
     MirroredSourceGuard(
-            ClusterContents.Source clusters,
+            ClusterContents.Factory clusters,
             ProvisionerSelector provisioners,
             BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning) {
         this.clusters = clusters;
-        this.teardown = new Teardown(provisioners);
+        this.teardown = new ClusterTeardownCheck(provisioners);
         this.keepMirrorRunning = keepMirrorRunning;
     }
 
@@ -71,32 +71,32 @@ public final class MirroredSourceGuard implements DeletionGuard {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
         boolean hasMirror = position.completedSteps().stream().noneMatch(TwoClusterRun::stopsMirror);
         return TwoClusterRun.stopsMirror(step)
-                ? prove(run, hasMirror, context)
-                : teardown.check((RetireNodes) step, true, context, () -> prove(run, hasMirror, context));
+                ? verifyFullyMirrored(run, hasMirror, context)
+                : teardown.check((RetireNodes) step, true, context, () -> verifyFullyMirrored(run, hasMirror, context));
     }
 
-    private Optional<Outcome> prove(TwoClusterRun run, boolean hasMirror, StepContext context) {
-        ClusterContents source = clusters.open(context.cluster(), run.source());
+    private Optional<Outcome> verifyFullyMirrored(TwoClusterRun run, boolean hasMirror, StepContext context) {
+        ClusterContents source = clusters.openSide(context.cluster(), run.source());
         TopicLosses losses = new TopicLosses(run.source(), context);
-        Optional<Outcome> hidden = losses.checkLogDirectories(source);
-        if (hidden.isPresent()) {
-            return hidden;
+        Optional<Outcome> hiddenTopicsOutcome = losses.checkLogDirectories(source);
+        if (hiddenTopicsOutcome.isPresent()) {
+            return hiddenTopicsOutcome;
         }
-        ClusterContents destination = clusters.open(context.cluster(), run.destination());
-        Function<PartitionId, Optional<Long>> copied = destination.readCopiedOffsets(run.source());
-        ReadingView copies = new ReadingView(destination.readLogs(), List.of());
+        ClusterContents destination = clusters.openSide(context.cluster(), run.destination());
+        Function<PartitionId, Optional<Long>> copiedOffsets = destination.readCopiedOffsets(run.source());
+        ConsumptionSnapshot copies = new ConsumptionSnapshot(destination.readLogs(), List.of());
         // The source is read last, so that as little time as possible passes before the deletion.
         Map<PartitionId, LogSpan> logs = new HashMap<>(source.readLogs());
         logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));
 
-        Map<PartitionId, Long> backlog = MirrorBacklog.find(logs, copied, source, 0);
+        Map<PartitionId, Long> backlog = MirrorBacklog.findBacklog(logs, copiedOffsets, source, 0);
         backlog.keySet()
                 .forEach(
                         partition -> losses.add(partition.topic(), "It holds records that MirrorMaker has not copied"));
-        logs.forEach((partition, log) -> copied.apply(partition)
+        logs.forEach((partition, log) -> copiedOffsets.apply(partition)
                 .filter(offset -> !log.isEmpty())
                 .ifPresent(offset -> {
-                    LogSpan copy = copies.log(new PartitionId(
+                    LogSpan copy = copies.logSpanOf(new PartitionId(
                             run.mirrorPrefix().orElseThrow() + partition.topic(), partition.partition()));
                     if (offset > log.end() || copy.end() == 0) {
                         losses.add(
@@ -123,7 +123,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
                                 context.now()));
         String remedy = "Move its producers to " + run.destination()
                 + "; the step continues by itself when all records are copied.";
-        return losses.raise(backlog.isEmpty() ? remedy : remedy + " " + resumeCopying(hasMirror, context), List.of())
+        return losses.raiseObjections(backlog.isEmpty() ? remedy : remedy + " " + resumeCopying(hasMirror, context), List.of())
                 .or(() -> losses.awaitQuiet(ends.firstRead(), run.quiet()));
     }
 

@@ -8,7 +8,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.acls.TopicVisibility;
 import io.convoy.kafka.model.InternalTopics;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.twoclusters.EndOffsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,11 +25,11 @@ import java.util.TreeMap;
 final class TopicLosses {
 
     private static final String TYPE = "topic";
-    private static final Duration RECHECK = Duration.ofSeconds(2);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final String datacenter;
     private final StepContext context;
-    private final Map<String, String> details = new TreeMap<>();
+    private final Map<String, String> detailsByTopic = new TreeMap<>();
 
     TopicLosses(String datacenter, StepContext context) {
         this.datacenter = datacenter;
@@ -47,29 +47,29 @@ final class TopicLosses {
      */
     Optional<Outcome> checkLogDirectories(ClusterContents contents) {
         TopicVisibility visibility =
-                HiddenTopics.read(contents, contents.readBrokers().ids(), datacenter, context);
+                HiddenTopics.readVisibility(contents, contents.readBrokers().ids(), datacenter, context);
         visibility.bytesByTopic().forEach((topic, bytes) -> {
-            if (bytes > 0 && InternalTopics.isDoubtful(topic)) {
+            if (bytes > 0 && InternalTopics.isPossiblyUserTopic(topic)) {
                 add(
                         topic,
                         "It holds records and has the name of an internal topic, so it was neither moved nor checked");
             }
         });
-        MovingNodes nodes = MovingNodes.of(context.cluster());
-        int expected = (datacenter.equals(nodes.source().name()) ? nodes.sources() : nodes.target()).size();
-        return HiddenTopics.raise(visibility, expected, context);
+        MigrationNodes nodes = MigrationNodes.of(context.cluster());
+        int expectedBrokers = (datacenter.equals(nodes.source().name()) ? nodes.sourceNodes() : nodes.targetNodes()).size();
+        return HiddenTopics.raiseObjections(visibility, expectedBrokers, context);
     }
 
     void add(String topic, String detail) {
-        details.putIfAbsent(topic, detail);
+        detailsByTopic.putIfAbsent(topic, detail);
     }
 
     /** Adds the topics that have changed within the quiet time: their producers may write again. */
-    void addRecentWrites(EndOffsets ends, Duration quiet) {
-        ends.listChangedWithin(quiet, context.now())
+    void addRecentWrites(EndOffsets ends, Duration quietTime) {
+        ends.listChangedWithin(quietTime, context.now())
                 .forEach(topic -> add(
                         topic,
-                        "It was written to or created within the last " + DurationText.format(quiet)
+                        "It was written to or created within the last " + DurationText.format(quietTime)
                                 + "; further records would be lost"));
     }
 
@@ -82,26 +82,26 @@ final class TopicLosses {
      * Returns an outcome that holds the step back for the losses that no override has accepted and for the other
      * objections; empty if there are none.
      */
-    Optional<Outcome> raise(String remedy, List<StepObjection> further) {
-        List<StepObjection> objections = new ArrayList<>(further);
-        details.forEach((topic, detail) -> objections.add(StepObjection.loss(TYPE, topic, detail)));
+    Optional<Outcome> raiseObjections(String remedy, List<StepObjection> otherObjections) {
+        List<StepObjection> objections = new ArrayList<>(otherObjections);
+        detailsByTopic.forEach((topic, detail) -> objections.add(StepObjection.loss(TYPE, topic, detail)));
         return StepObjections.raise(
-                context, "Nothing in " + datacenter + " is deleted yet. " + remedy, objections, RECHECK);
+                context, "Nothing in " + datacenter + " is deleted yet. " + remedy, objections, RECHECK_INTERVAL);
     }
 
     /** Returns a waiting outcome until the cluster has been observed for the whole quiet time. */
-    Optional<Outcome> awaitQuiet(Instant firstRead, Duration quiet) {
-        Duration watched = Duration.between(firstRead, context.now());
-        return watched.compareTo(quiet) >= 0
+    Optional<Outcome> awaitQuiet(Instant firstRead, Duration quietTime) {
+        Duration observedTime = Duration.between(firstRead, context.now());
+        return observedTime.compareTo(quietTime) >= 0
                 ? Optional.empty()
                 : Optional.of(Outcome.waiting(
-                        "Convoy has watched " + datacenter + " for writes for " + watched.toSeconds() + " of "
-                                + quiet.toSeconds() + " s",
-                        RECHECK));
+                        "Convoy has watched " + datacenter + " for writes for " + observedTime.toSeconds() + " of "
+                                + quietTime.toSeconds() + " s",
+                        RECHECK_INTERVAL));
     }
 
-    static String describeBlindSpot(Duration quiet) {
-        return "A producer that pauses for longer than " + DurationText.format(quiet)
+    static String describeBlindSpot(Duration quietTime) {
+        return "A producer that pauses for longer than " + DurationText.format(quietTime)
                 + ", and writes after this reading, is not seen.";
     }
 }

@@ -38,7 +38,7 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
      * did not record this, so its destination always counts as used.
      */
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
-        return DestinationInUse.isNoted(notes)
+        return DestinationInUse.isRecordedIn(notes)
                 || findFirst(plan, KafkaStep.MeasureOffsets.class).isEmpty();
     }
 

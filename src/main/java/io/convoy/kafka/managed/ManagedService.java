@@ -11,56 +11,56 @@ import java.util.regex.Pattern;
  * cluster.
  */
 public enum ManagedService {
-    MSK("Amazon MSK", hosts(".*\\.kafka(-serverless)?\\..*\\.amazonaws\\.com(\\.cn)?")),
-    CONFLUENT_CLOUD("Confluent Cloud", hosts(".*\\.confluent\\.cloud")),
-    EVENT_HUBS("Azure Event Hubs", hosts(".*\\.servicebus\\.windows\\.net")),
-    AIVEN("Aiven", hosts(".*\\.aivencloud\\.com")),
-    REDPANDA("Redpanda", traces -> traces.view()
+    MSK("Amazon MSK", hostMatches(".*\\.kafka(-serverless)?\\..*\\.amazonaws\\.com(\\.cn)?")),
+    CONFLUENT_CLOUD("Confluent Cloud", hostMatches(".*\\.confluent\\.cloud")),
+    EVENT_HUBS("Azure Event Hubs", hostMatches(".*\\.servicebus\\.windows\\.net")),
+    AIVEN("Aiven", hostMatches(".*\\.aivencloud\\.com")),
+    REDPANDA("Redpanda", indicators -> indicators.view()
             .filter(view -> view.clusterId().startsWith("redpanda."))
             .isPresent()),
-    STRIMZI("Strimzi", StrimziTraces::isSeen);
+    STRIMZI("Strimzi", StrimziDetector::isStrimzi);
 
-    private final String label;
+    private final String displayName;
     // The predicate is stateless.
     @SuppressWarnings("ImmutableEnumChecker")
-    private final Predicate<ServiceTraces> isSeen;
+    private final Predicate<ServiceIndicators> detector;
 
-    ManagedService(String label, Predicate<ServiceTraces> isSeen) {
-        this.label = label;
-        this.isSeen = isSeen;
+    ManagedService(String displayName, Predicate<ServiceIndicators> detector) {
+        this.displayName = displayName;
+        this.detector = detector;
     }
 
     /**
      * Detects the service that runs a cluster. The inventory's label takes precedence over observation, because brokers
      * may have custom host names.
      */
-    public static Optional<ManagedService> of(ServiceTraces traces) {
-        return first(service ->
-                        traces.said().filter(service.word()::equalsIgnoreCase).isPresent())
-                .or(() -> first(service -> service.isSeen.test(traces)));
+    public static Optional<ManagedService> detect(ServiceIndicators indicators) {
+        return findFirst(service ->
+                        indicators.declaredService().filter(service.labelValue()::equalsIgnoreCase).isPresent())
+                .or(() -> findFirst(service -> service.detector.test(indicators)));
     }
 
-    private static Optional<ManagedService> first(Predicate<ManagedService> which) {
-        return Arrays.stream(values()).filter(which).findFirst();
+    private static Optional<ManagedService> findFirst(Predicate<ManagedService> condition) {
+        return Arrays.stream(values()).filter(condition).findFirst();
     }
 
-    private static Predicate<ServiceTraces> hosts(String pattern) {
-        Pattern named = Pattern.compile(pattern);
-        return traces -> traces.hasHost(named);
+    private static Predicate<ServiceIndicators> hostMatches(String pattern) {
+        Pattern hostPattern = Pattern.compile(pattern);
+        return indicators -> indicators.hasHost(hostPattern);
     }
 
     /** Returns the name used in the inventory's label, for example {@code confluent-cloud}. */
-    public String word() {
+    public String labelValue() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Explains why self-managed brokers cannot join this service's cluster. */
-    public String objection() {
-        return label + " runs its brokers, and no brokers from elsewhere can join them";
+    public String describeJoinRestriction() {
+        return displayName + " runs its brokers, and no brokers from elsewhere can join them";
     }
 
     @Override
     public String toString() {
-        return label;
+        return displayName;
     }
 }

@@ -12,47 +12,47 @@ import java.util.List;
  */
 final class StrimziFindings {
 
-    private static final String OTHERS = "kafka-mirror-maker and kafka-drain-out ";
+    private static final String OTHER_STRATEGIES = "kafka-mirror-maker and kafka-drain-out ";
 
     private StrimziFindings() {}
 
-    static List<Finding> ofJoining(ServiceTraces traces) {
+    static List<Finding> forSharedCluster(ServiceIndicators indicators) {
         List<Finding> findings = new ArrayList<>(
-                List.of(certificates(), brokerIds(), controllers(), listeners(), configuration(), numberOfBrokers()));
-        if (StrimziTraces.hasCruiseControl(traces)) {
-            findings.add(cruiseControl());
+                List.of(certificatesFinding(), brokerIdsFinding(), controllersFinding(), listenersFinding(), configurationFinding(), brokerCountFinding()));
+        if (StrimziDetector.hasCruiseControl(indicators)) {
+            findings.add(cruiseControlFinding());
         }
         return findings;
     }
 
-    private static Finding certificates() {
+    private static Finding certificatesFinding() {
         return new Finding(
                 Severity.BLOCKER,
                 "certificates",
                 "Strimzi's brokers let in only brokers with a certificate of the cluster's own authority. Strimzi"
                         + " replaces this authority by itself, which would lock out brokers from elsewhere.",
-                OTHERS + "need no such certificate: Convoy and MirrorMaker log in as clients do.");
+                OTHER_STRATEGIES + "need no such certificate: Convoy and MirrorMaker log in as clients do.");
     }
 
-    private static Finding brokerIds() {
+    private static Finding brokerIdsFinding() {
         return new Finding(
                 Severity.BLOCKER,
                 "broker ids",
                 "Strimzi unregisters every broker that is in none of its node pools (since 0.48), and gives its own new"
                         + " brokers ids that brokers from elsewhere may have.",
-                OTHERS + "start a separate cluster with its own ids.");
+                OTHER_STRATEGIES + "start a separate cluster with its own ids.");
     }
 
-    private static Finding controllers() {
+    private static Finding controllersFinding() {
         return new Finding(
                 Severity.BLOCKER,
                 "controllers",
                 "Strimzi decides who keeps the metadata: it writes its own controllers into"
                         + " controller.quorum.voters of every node, and its ZooKeeper lets in only Strimzi's pods.",
-                OTHERS + "start a separate cluster with its own controllers.");
+                OTHER_STRATEGIES + "start a separate cluster with its own controllers.");
     }
 
-    private static Finding listeners() {
+    private static Finding listenersFinding() {
         return new Finding(
                 Severity.WARNING,
                 "listeners",
@@ -61,16 +61,16 @@ final class StrimziFindings {
                 "Plan to change bootstrap.servers of every client, whatever the strategy.");
     }
 
-    private static Finding configuration() {
+    private static Finding configurationFinding() {
         return new Finding(
                 Severity.WARNING,
                 "configuration",
                 "Strimzi sets brokers and topics back to what their resources (Kafka, KafkaTopic) say. It would remove"
                         + " what Convoy sets while partitions move, such as throttles.",
-                OTHERS + "change no setting of the old cluster.");
+                OTHER_STRATEGIES + "change no setting of the old cluster.");
     }
 
-    private static Finding numberOfBrokers() {
+    private static Finding brokerCountFinding() {
         return new Finding(
                 Severity.WARNING,
                 "replicas",
@@ -79,16 +79,16 @@ final class StrimziFindings {
                 "To stop them for good, delete the resources.");
     }
 
-    private static Finding cruiseControl() {
+    private static Finding cruiseControlFinding() {
         return new Finding(
                 Severity.WARNING,
                 "Cruise Control",
                 "Strimzi runs Cruise Control for this cluster. A KafkaRebalance, which Strimzi may also start by itself,"
                         + " would move partitions while Convoy moves them.",
-                OTHERS + "move no partitions, so a rebalance does not disturb them.");
+                OTHER_STRATEGIES + "move no partitions, so a rebalance does not disturb them.");
     }
 
-    static List<Finding> ofLeaving() {
+    static List<Finding> forTwoClusters() {
         return List.of(new Finding(
                 Severity.WARNING,
                 "Strimzi",

@@ -16,15 +16,15 @@ record GroupComparison(String group, String topic, Optional<GroupOffsets> before
         if (after.isEmpty()) {
             return List.of("offsets deleted, expired or not read");
         }
-        GroupOffsets now = after.get();
+        GroupOffsets current = after.get();
         List<String> changes = new ArrayList<>();
-        before.filter(then -> now.sum() < then.sum())
-                .ifPresent(then -> changes.add("went back by " + (then.sum() - now.sum())));
-        before.filter(then -> now.partitions() < then.partitions())
-                .ifPresent(then -> changes.add(
-                        "offsets for " + now.partitions() + " instead of " + then.partitions() + " partitions"));
-        if (now.belowStart() > 0) {
-            changes.add("below the start offset in " + Plurals.format(now.belowStart(), "partition")
+        before.filter(previous -> current.sum() < previous.sum())
+                .ifPresent(previous -> changes.add("went back by " + (previous.sum() - current.sum())));
+        before.filter(previous -> current.partitions() < previous.partitions())
+                .ifPresent(previous -> changes.add(
+                        "offsets for " + current.partitions() + " instead of " + previous.partitions() + " partitions"));
+        if (current.belowStart() > 0) {
+            changes.add("below the start offset in " + Plurals.format(current.belowStart(), "partition")
                     + ": records were deleted before the group committed them");
         }
         return changes;

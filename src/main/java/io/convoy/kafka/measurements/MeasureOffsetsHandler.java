@@ -4,11 +4,11 @@ import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.clients.NonIdempotentWrites;
 import io.convoy.kafka.clients.ProducerReader;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.KafkaStep.MeasureOffsets;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -18,10 +18,10 @@ import java.util.List;
 @Singleton
 public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
 
-    private static final String BASELINE = "kafka-offsets/";
-    private static final String SHARED = "the cluster";
+    private static final String BASELINE_KEY_PREFIX = "kafka-offsets/";
+    private static final String SHARED_CLUSTER_NAME = "the cluster";
 
-    private static final List<String> TWO_CLUSTERS =
+    private static final List<String> TWO_CLUSTER_BLIND_SPOTS =
             List.of("Whether a record of one cluster is in the other: the offsets of two clusters cannot be compared.");
 
     private final KafkaConnections connections;
@@ -38,33 +38,33 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
     @Override
     public Outcome advance(MeasureOffsets step, StepContext context) {
         if (step.datacenters().isEmpty()) {
-            ClusterEndpointAdmin admin = connections.whole(context.cluster());
-            return new Outcome.Done(measure(step, SHARED, admin, context));
+            TopicAndGroupAdmin admin = connections.getTopicAdmin(context.cluster());
+            return new Outcome.Done(measureCluster(step, SHARED_CLUSTER_NAME, admin, context));
         }
         return new Outcome.Done(step.datacenters().stream()
-                .flatMap(name -> measure(step, name, connections.side(context.cluster(), name), context).stream())
+                .flatMap(name -> measureCluster(step, name, connections.getTopicAdminForSide(context.cluster(), name), context).stream())
                 .toList());
     }
 
-    private static List<String> measure(
-            MeasureOffsets step, String cluster, ClusterEndpointAdmin admin, StepContext context) {
-        OffsetSnapshot snapshot = admin.through(OffsetReader::new).read(context.now());
+    private static List<String> measureCluster(
+            MeasureOffsets step, String cluster, TopicAndGroupAdmin admin, StepContext context) {
+        OffsetSnapshot snapshot = admin.withAdmin(OffsetReader::new).read(context.now());
         RunNotes notes = context.notes();
         if (step.baseline()) {
-            notes.put(BASELINE + cluster, snapshot);
+            notes.put(BASELINE_KEY_PREFIX + cluster, snapshot);
             notes.putMeasurement("topics/" + cluster, OffsetComparison.describeBaseline(cluster, snapshot));
             return List.of(OffsetComparison.describeSize(cluster, snapshot));
         }
         OffsetComparison comparison =
-                new OffsetComparison(cluster, notes.find(BASELINE + cluster, OffsetSnapshot.class), snapshot);
-        List<String> blindSpots = step.datacenters().isEmpty() ? describeAcks(admin, context) : TWO_CLUSTERS;
+                new OffsetComparison(cluster, notes.find(BASELINE_KEY_PREFIX + cluster, OffsetSnapshot.class), snapshot);
+        List<String> blindSpots = step.datacenters().isEmpty() ? describeAcks(admin, context) : TWO_CLUSTER_BLIND_SPOTS;
         notes.putMeasurement("topics/" + cluster, comparison.measureTopics(blindSpots));
         notes.putMeasurement("groups/" + cluster, comparison.measureGroups());
         return comparison.summarize();
     }
 
-    private static List<String> describeAcks(ClusterEndpointAdmin admin, StepContext context) {
-        NonIdempotentWrites writes = admin.through(ProducerReader::new)
+    private static List<String> describeAcks(TopicAndGroupAdmin admin, StepContext context) {
+        NonIdempotentWrites writes = admin.withAdmin(ProducerReader::new)
                 .tryFindNonIdempotentWrites(context.now())
                 .withoutCanaryOf(context.cluster());
         List<String> sentences =
@@ -72,7 +72,7 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
                         + " leader changed. Later records reuse their offsets."));
         if (!writes.topics().isEmpty()) {
             sentences.add("The acks of the producers without idempotence that wrote in the last hour to "
-                    + Objection.names(writes.topics()) + ".");
+                    + MigrationBlocker.abbreviateList(writes.topics()) + ".");
         }
         writes.failure()
                 .ifPresent(reason -> sentences.add("Which topics have producers without idempotence: " + reason + "."));

@@ -5,7 +5,7 @@ import io.convoy.execution.notes.Measurement;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import io.convoy.kafka.measurements.TopicComparison.Change;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,7 +75,7 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
         snapshots()
                 .filter(snapshot -> !snapshot.unreadGroups().isEmpty())
                 .forEach(snapshot -> unobserved.add("Groups not read at " + DurationText.formatInstant(snapshot.at()) + ": "
-                        + Objection.names(snapshot.unreadGroups()) + "."));
+                        + MigrationBlocker.abbreviateList(snapshot.unreadGroups()) + "."));
         unobserved.add("An offset that went back in one partition while the sum of its topic grew.");
         unobserved.add(
                 "Consumers that commit no offsets to Kafka, share and Streams groups, and groups that Convoy's user"
@@ -96,15 +96,15 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
     /** Summarises both tables for the step's evidence, and names every kind of change that occurred. */
     List<String> summarize() {
         List<String> lines = new ArrayList<>(List.of(describeSize(cluster, after)));
-        Map<Change, List<String>> changed = new EnumMap<>(Change.class);
-        compareTopics().forEach(topic -> topic.findChanges().keySet().forEach(change -> changed.computeIfAbsent(
+        Map<Change, List<String>> topicsByChange = new EnumMap<>(Change.class);
+        compareTopics().forEach(topic -> topic.findChanges().keySet().forEach(change -> topicsByChange.computeIfAbsent(
                         change, kind -> new ArrayList<>())
                 .add(topic.name())));
-        changed.forEach((change, topics) -> lines.add(Plurals.format(topics.size(), "topic") + " of " + cluster + " ("
-                + change.describe() + "): " + Objection.names(topics)));
+        topicsByChange.forEach((change, topics) -> lines.add(Plurals.format(topics.size(), "topic") + " of " + cluster + " ("
+                + change.describe() + "): " + MigrationBlocker.abbreviateList(topics)));
         if (before.isEmpty()) {
             lines.add("There is no earlier measurement of " + cluster + " to compare with");
-        } else if (!changed.containsKey(Change.END_WENT_BACK) && !changed.containsKey(Change.START_ADVANCED)) {
+        } else if (!topicsByChange.containsKey(Change.END_WENT_BACK) && !topicsByChange.containsKey(Change.START_ADVANCED)) {
             lines.add("In the partitions of " + cluster
                     + " that were read both times, no end offset is lower and no start"
                     + " offset is higher than before");
@@ -116,7 +116,7 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
                 .toList();
         if (!groups.isEmpty()) {
             lines.add("Groups of " + cluster + " with offsets that went back, are gone or lie below the start offset: "
-                    + Objection.names(groups));
+                    + MigrationBlocker.abbreviateList(groups));
         }
         return lines;
     }
@@ -179,6 +179,6 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
         return topics.isEmpty()
                 ? Stream.empty()
                 : Stream.of("Partitions without an answering leader at " + DurationText.formatInstant(snapshot.at()) + ", in "
-                        + Objection.names(topics) + ".");
+                        + MigrationBlocker.abbreviateList(topics) + ".");
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.kafka.measurements;
 
-import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.ClusterStateReader;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import io.convoy.kafka.model.Batches;
@@ -36,21 +36,21 @@ final class OffsetReader {
     private static final int GROUPS_PER_REQUEST = 100;
 
     private final Admin admin;
-    private final KafkaLook.Answers answers;
+    private final ClusterStateReader.FutureAwaiter awaiter;
 
-    OffsetReader(Admin admin, KafkaLook.Answers answers) {
+    OffsetReader(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         this.admin = admin;
-        this.answers = answers;
+        this.awaiter = awaiter;
     }
 
     OffsetSnapshot read(Instant now) {
-        List<String> names = List.copyOf(answers.of(
+        List<String> names = List.copyOf(awaiter.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics"));
         Map<String, TopicOffsets> topics = new TreeMap<>();
-        Batches.of(names, TOPICS_PER_REQUEST).forEach(batch -> topics.putAll(readTopics(batch)));
+        Batches.split(names, TOPICS_PER_REQUEST).forEach(batch -> topics.putAll(readTopics(batch)));
         List<String> groupIds =
-                answers
-                        .of(
+                awaiter
+                        .await(
                                 admin.listGroups(ListGroupsOptions.forConsumerGroups())
                                         .all(),
                                 "listing groups")
@@ -58,7 +58,7 @@ final class OffsetReader {
                         .map(GroupListing::groupId)
                         .toList();
         Map<String, Map<String, GroupOffsets>> groups = new TreeMap<>();
-        Batches.of(groupIds, GROUPS_PER_REQUEST).forEach(batch -> groups.putAll(readGroups(batch, topics)));
+        Batches.split(groupIds, GROUPS_PER_REQUEST).forEach(batch -> groups.putAll(readGroups(batch, topics)));
         return new OffsetSnapshot(
                 now,
                 topics,
@@ -67,19 +67,19 @@ final class OffsetReader {
     }
 
     private Map<String, TopicOffsets> readTopics(List<String> names) {
-        Map<String, TopicDescription> described =
-                answers.of(admin.describeTopics(names).allTopicNames(), "describing topics");
+        Map<String, TopicDescription> descriptions =
+                awaiter.await(admin.describeTopics(names).allTopicNames(), "describing topics");
         // The admin client retries a partition without a leader until its timeout.
-        List<TopicPartition> led = described.values().stream()
+        List<TopicPartition> partitionsWithLeader = descriptions.values().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(partition -> partition.leader() != null
                                 && !partition.leader().isEmpty())
                         .map(partition -> new TopicPartition(topic.name(), partition.partition())))
                 .toList();
-        Map<TopicPartition, Long> starts = readOffsets(led, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = readOffsets(led, OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = readOffsets(partitionsWithLeader, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = readOffsets(partitionsWithLeader, OffsetSpec.latest());
         Map<String, TopicOffsets> topics = new HashMap<>();
-        described.forEach((name, topic) -> topics.put(
+        descriptions.forEach((name, topic) -> topics.put(
                 name,
                 new TopicOffsets(
                         String.valueOf(topic.topicId()),
@@ -103,11 +103,11 @@ final class OffsetReader {
 
     private Map<TopicPartition, Long> readOffsets(List<TopicPartition> partitions, OffsetSpec spec) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (List<TopicPartition> batch : Batches.of(partitions, PARTITIONS_PER_REQUEST)) {
+        for (List<TopicPartition> batch : Batches.split(partitions, PARTITIONS_PER_REQUEST)) {
             ListOffsetsResult result = admin.listOffsets(
                     batch.stream().collect(Collectors.toMap(partition -> partition, partition -> spec)));
-            batch.forEach(partition -> findAnswer(result.partitionResult(partition), "reading offsets")
-                    .ifPresent(found -> offsets.put(partition, found.offset())));
+            batch.forEach(partition -> tryAwait(result.partitionResult(partition), "reading offsets")
+                    .ifPresent(offsetInfo -> offsets.put(partition, offsetInfo.offset())));
         }
         return offsets;
     }
@@ -116,7 +116,7 @@ final class OffsetReader {
         ListConsumerGroupOffsetsResult result = admin.listConsumerGroupOffsets(
                 groupIds.stream().collect(Collectors.toMap(id -> id, id -> new ListConsumerGroupOffsetsSpec())));
         Map<String, Map<String, GroupOffsets>> groups = new HashMap<>();
-        groupIds.forEach(id -> findAnswer(result.partitionsToOffsetAndMetadata(id), "reading the offsets of a group")
+        groupIds.forEach(id -> tryAwait(result.partitionsToOffsetAndMetadata(id), "reading the offsets of a group")
                 .ifPresent(committed -> groups.put(id, sumByTopic(committed, topics))));
         return groups;
     }
@@ -127,15 +127,15 @@ final class OffsetReader {
         committed.forEach((partition, offset) -> {
             TopicOffsets topic = topics.get(partition.topic());
             if (offset != null && topic != null) {
-                sums.merge(partition.topic(), topic.locate(partition.partition(), offset.offset()), GroupOffsets::plus);
+                sums.merge(partition.topic(), topic.toGroupOffsets(partition.partition(), offset.offset()), GroupOffsets::plus);
             }
         });
         return sums;
     }
 
-    private <T> Optional<T> findAnswer(KafkaFuture<T> future, String doing) {
+    private <T> Optional<T> tryAwait(KafkaFuture<T> future, String action) {
         try {
-            return Optional.of(answers.of(future, doing));
+            return Optional.of(awaiter.await(future, action));
         } catch (UnreachableKafkaException e) {
             return Optional.empty();
         }

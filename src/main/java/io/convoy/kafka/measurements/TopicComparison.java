@@ -1,7 +1,7 @@
 package io.convoy.kafka.measurements;
 
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -47,40 +47,40 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
             changes.put(Change.GONE, Change.GONE.describe());
             return changes;
         }
-        TopicOffsets now = after.get();
-        if (now.inSync() < now.replicas()) {
-            changes.put(Change.OUT_OF_SYNC, Plurals.format(now.replicas() - now.inSync(), "replica") + " out of sync");
+        TopicOffsets current = after.get();
+        if (current.inSync() < current.replicas()) {
+            changes.put(Change.OUT_OF_SYNC, Plurals.format(current.replicas() - current.inSync(), "replica") + " out of sync");
         }
-        if (now.countUnreadPartitions()
+        if (current.countUnreadPartitions()
                         + before.map(TopicOffsets::countUnreadPartitions).orElse(0)
                 > 0) {
             changes.put(Change.NOT_COMPARED, "some partitions were not read and are missing from the sums");
         }
-        before.ifPresent(then -> {
-            if (!then.id().equals(now.id())) {
+        before.ifPresent(previous -> {
+            if (!previous.id().equals(current.id())) {
                 changes.put(Change.RECREATED, Change.RECREATED.describe());
             }
-            int[] compared = then.listReadPartitions().filter(now::isRead).toArray();
-            describeShift("end went back", compared, then.ends(), now.ends())
+            int[] comparablePartitions = previous.listReadPartitions().filter(current::isRead).toArray();
+            describeShift("end went back", comparablePartitions, previous.ends(), current.ends())
                     .ifPresent(shift -> changes.put(Change.END_WENT_BACK, shift));
-            describeShift("start advanced", compared, now.starts(), then.starts())
+            describeShift("start advanced", comparablePartitions, current.starts(), previous.starts())
                     .ifPresent(shift -> changes.put(Change.START_ADVANCED, shift));
         });
         return changes;
     }
 
-    private static Optional<String> describeShift(String what, int[] partitions, List<Long> higher, List<Long> lower) {
-        List<Integer> shifted = Arrays.stream(partitions)
+    private static Optional<String> describeShift(String label, int[] partitions, List<Long> higher, List<Long> lower) {
+        List<Integer> shiftedPartitions = Arrays.stream(partitions)
                 .filter(partition -> higher.get(partition) > lower.get(partition))
                 .boxed()
                 .toList();
-        long distance = shifted.stream()
+        long distance = shiftedPartitions.stream()
                 .mapToLong(partition -> higher.get(partition) - lower.get(partition))
                 .sum();
-        return shifted.isEmpty()
+        return shiftedPartitions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(what + " by " + distance + (shifted.size() == 1 ? " in partition " : " in partitions ")
-                        + Objection.names(shifted));
+                : Optional.of(label + " by " + distance + (shiftedPartitions.size() == 1 ? " in partition " : " in partitions ")
+                        + MigrationBlocker.abbreviateList(shiftedPartitions));
     }
 
     List<String> toRow() {

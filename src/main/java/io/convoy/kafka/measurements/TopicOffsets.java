@@ -44,13 +44,13 @@ record TopicOffsets(String id, List<Long> starts, List<Long> ends, int replicas,
      * Computes a group's lag on one partition from its committed offset, and whether that offset is below the start
      * offset.
      */
-    OffsetSnapshot.GroupOffsets locate(int partition, long committed) {
+    OffsetSnapshot.GroupOffsets toGroupOffsets(int partition, long committedOffset) {
         return isRead(partition)
                 ? new OffsetSnapshot.GroupOffsets(
                         1,
-                        committed,
-                        Math.max(0, ends.get(partition) - committed),
-                        committed < starts.get(partition) ? 1 : 0)
-                : new OffsetSnapshot.GroupOffsets(1, committed, 0, 0);
+                        committedOffset,
+                        Math.max(0, ends.get(partition) - committedOffset),
+                        committedOffset < starts.get(partition) ? 1 : 0)
+                : new OffsetSnapshot.GroupOffsets(1, committedOffset, 0, 0);
     }
 }

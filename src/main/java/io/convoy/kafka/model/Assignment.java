@@ -19,14 +19,14 @@ public record Assignment(Map<PartitionId, List<BrokerId>> replicas) {
     }
 
     /** Returns a copy of this assignment with these brokers removed from every partition. */
-    public Assignment without(Set<BrokerId> gone) {
-        Map<PartitionId, List<BrokerId>> rest = new TreeMap<>(replicas);
-        rest.replaceAll((partition, brokers) ->
-                brokers.stream().filter(broker -> !gone.contains(broker)).toList());
-        return new Assignment(rest);
+    public Assignment withoutBrokers(Set<BrokerId> removedBrokers) {
+        Map<PartitionId, List<BrokerId>> remaining = new TreeMap<>(replicas);
+        remaining.replaceAll((partition, brokers) ->
+                brokers.stream().filter(broker -> !removedBrokers.contains(broker)).toList());
+        return new Assignment(remaining);
     }
 
-    public Optional<List<BrokerId>> of(PartitionId partition) {
+    public Optional<List<BrokerId>> findReplicas(PartitionId partition) {
         return Optional.ofNullable(replicas.get(partition));
     }
 }

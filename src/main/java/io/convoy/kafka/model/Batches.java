@@ -8,7 +8,7 @@ public final class Batches {
 
     private Batches() {}
 
-    public static <T> List<List<T>> of(List<T> items, int size) {
+    public static <T> List<List<T>> split(List<T> items, int size) {
         return IntStream.iterate(0, from -> from < items.size(), from -> from + size)
                 .mapToObj(from -> items.subList(from, Math.min(items.size(), from + size)))
                 .toList();

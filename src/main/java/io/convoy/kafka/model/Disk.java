@@ -19,24 +19,24 @@ public record Disk(
         Optional<String> failure) {
 
     /** The fraction of a volume that is kept free, because segments grow before older ones are deleted. */
-    private static final double KEPT_FREE = 0.15;
+    private static final double RESERVED_FRACTION = 0.15;
 
     /** With less free space, a copy at full speed could fill the disk before the next poll. */
-    private static final long TOO_LITTLE = 2L << 30;
+    private static final long MIN_FREE_BYTES = 2L << 30;
 
-    private static final double TOO_SMALL_A_PART = 0.03;
+    private static final double MIN_FREE_FRACTION = 0.03;
 
     /**
      * Returns the maximum bytes of replicas for this disk, including those that it already holds. On a nearly full
      * disk, half of the free space is usable.
      */
     Optional<Long> capacity() {
-        return usable.flatMap(left -> total.map(all -> held + left - (long) Math.min(KEPT_FREE * all, left / 2.0)));
+        return usable.flatMap(freeBytes -> total.map(totalBytes -> held + freeBytes - (long) Math.min(RESERVED_FRACTION * totalBytes, freeBytes / 2.0)));
     }
 
     /** Returns whether the disk is too full to receive more replicas. */
     public boolean isFull() {
-        return usable.flatMap(left -> total.map(all -> left < Math.min(TOO_LITTLE, TOO_SMALL_A_PART * all)))
+        return usable.flatMap(freeBytes -> total.map(totalBytes -> freeBytes < Math.min(MIN_FREE_BYTES, MIN_FREE_FRACTION * totalBytes)))
                 .orElse(false);
     }
 

@@ -21,17 +21,17 @@ import java.util.stream.Collectors;
  *     is not reported
  * @param isWeighted whether votes are weighted or counted by groups
  */
-public record EnsembleConfig(SortedMap<Integer, String> servers, long version, boolean isWeighed) {
+public record EnsembleConfig(SortedMap<Integer, String> servers, long version, boolean isWeighted) {
 
-    private static final String PREFIX = "server.";
-    private static final String VERSION = "version=";
-    private static final Pattern WEIGHED = Pattern.compile("(?m)^(group|weight)\\.");
+    private static final String SERVER_PREFIX = "server.";
+    private static final String VERSION_PREFIX = "version=";
+    private static final Pattern WEIGHTED = Pattern.compile("(?m)^(group|weight)\\.");
     private static final Pattern PORTS = Pattern.compile("(?:\\[[^]]+]|[^:]+):(\\d+):(\\d+).*");
     private static final Pattern HOST = Pattern.compile("^(?:\\[[^]]+]|[^:]+)");
     private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|\\[[0:]+]");
     private static final int HEXADECIMAL = 16;
-    private static final int USUAL_QUORUM_PORT = 2888;
-    private static final int USUAL_ELECTION_PORT = 3888;
+    private static final int DEFAULT_QUORUM_PORT = 2888;
+    private static final int DEFAULT_ELECTION_PORT = 3888;
 
     public EnsembleConfig {
         servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
@@ -40,16 +40,16 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
     public static EnsembleConfig parse(String text) {
         SortedMap<Integer, String> servers = new TreeMap<>();
         Arrays.stream(text.split("\\R"))
-                .filter(line -> line.startsWith(PREFIX))
-                .map(line -> line.substring(PREFIX.length()).split("=", 2))
+                .filter(line -> line.startsWith(SERVER_PREFIX))
+                .map(line -> line.substring(SERVER_PREFIX.length()).split("=", 2))
                 .forEach(parts -> servers.put(Integer.parseInt(parts[0]), parts[1].strip()));
         long version = Arrays.stream(text.split("\\R"))
-                .filter(line -> line.startsWith(VERSION))
+                .filter(line -> line.startsWith(VERSION_PREFIX))
                 .mapToLong(
-                        line -> Long.parseLong(line.substring(VERSION.length()).strip(), HEXADECIMAL))
+                        line -> Long.parseLong(line.substring(VERSION_PREFIX.length()).strip(), HEXADECIMAL))
                 .findFirst()
                 .orElse(-1);
-        return new EnsembleConfig(servers, version, WEIGHED.matcher(text).find());
+        return new EnsembleConfig(servers, version, WEIGHTED.matcher(text).find());
     }
 
     /** Returns the ids of the servers that are not observers. */
@@ -65,9 +65,9 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
     }
 
     /** Returns the {@code server.N} entries as {@code zoo.cfg} settings. */
-    public Map<String, String> settings() {
+    public Map<String, String> toSettings() {
         Map<String, String> settings = new TreeMap<>();
-        servers.forEach((id, value) -> settings.put(PREFIX + id, value));
+        servers.forEach((id, value) -> settings.put(SERVER_PREFIX + id, value));
         return settings;
     }
 
@@ -83,7 +83,7 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
      * Returns the ids of the servers configured as {@code 0.0.0.0} or {@code [::]}, an address at which no other server
      * can reach them.
      */
-    public List<Integer> wildcards() {
+    public List<Integer> wildcardServerIds() {
         return servers.keySet().stream()
                 .filter(id -> WILDCARD.matcher(hostOf(id)).matches())
                 .toList();
@@ -96,7 +96,7 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
      * @param reporter the server that reported this configuration
      */
     public EnsembleConfig withAddressOf(Endpoint reporter) {
-        List<Integer> wildcards = wildcards();
+        List<Integer> wildcards = wildcardServerIds();
         if (wildcards.size() != 1) {
             return this;
         }
@@ -105,29 +105,29 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
         replaced.computeIfPresent(
                 id,
                 (unused, line) ->
-                        bracketed(reporter.host()) + line.substring(hostOf(id).length()));
-        return new EnsembleConfig(replaced, version, isWeighed);
+                        bracketIfIpv6(reporter.host()) + line.substring(hostOf(id).length()));
+        return new EnsembleConfig(replaced, version, isWeighted);
     }
 
     /**
      * Builds the {@code server.N} entry for an additional server, with the quorum and election ports of the first
      * existing server.
      */
-    public Map.Entry<String, String> line(int id, Endpoint server, String role) {
+    public Map.Entry<String, String> buildServerEntry(int id, Endpoint server, String role) {
         Matcher ports = PORTS.matcher(servers.isEmpty() ? "" : servers.get(servers.firstKey()));
-        boolean known = ports.matches();
+        boolean hasPorts = ports.matches();
         return Map.entry(
-                PREFIX + id,
+                SERVER_PREFIX + id,
                 "%s:%s:%s:%s;%s"
                         .formatted(
-                                bracketed(server.host()),
-                                known ? ports.group(1) : USUAL_QUORUM_PORT,
-                                known ? ports.group(2) : USUAL_ELECTION_PORT,
+                                bracketIfIpv6(server.host()),
+                                hasPorts ? ports.group(1) : DEFAULT_QUORUM_PORT,
+                                hasPorts ? ports.group(2) : DEFAULT_ELECTION_PORT,
                                 role,
                                 server));
     }
 
-    private static String bracketed(String host) {
+    private static String bracketIfIpv6(String host) {
         return host.contains(":") ? "[" + host + "]" : host;
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record EnsembleView(
         EnsembleConfig config,
-        List<ServerState> states,
+        List<ZooKeeperServerState> states,
         Map<String, String> settings,
         List<Registration> registrations) {
 
@@ -37,7 +37,7 @@ public record EnsembleView(
     }
 
     /** Creates a snapshot that contains only the membership and the server states. */
-    public EnsembleView(EnsembleConfig config, List<ServerState> states) {
+    public EnsembleView(EnsembleConfig config, List<ZooKeeperServerState> states) {
         this(config, states, Map.of(), List.of());
     }
 
@@ -46,7 +46,7 @@ public record EnsembleView(
     }
 
     /** Returns the servers that are currently neither leader nor follower. */
-    public List<ServerState> ill() {
-        return states.stream().filter(state -> !state.votes()).toList();
+    public List<ZooKeeperServerState> nonVotingServers() {
+        return states.stream().filter(state -> !state.isVoting()).toList();
     }
 }

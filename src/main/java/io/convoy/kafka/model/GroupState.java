@@ -20,23 +20,23 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
     }
 
     /** Returns the group's committed offset for the partition, or 0 if it has none. */
-    public long readTo(PartitionId partition) {
+    public long committedOffset(PartitionId partition) {
         return committed.getOrDefault(partition, 0L);
     }
 
-    public boolean isAtWork() {
+    public boolean hasMembers() {
         return members > 0;
     }
 
     /** Returns the topics for which the group has committed offsets or current assignments. */
     public Set<String> topics() {
         Set<String> topics = committed.keySet().stream().map(PartitionId::topic).collect(Collectors.toSet());
-        topics.addAll(topicsNow());
+        topics.addAll(assignedTopics());
         return topics;
     }
 
     /** Returns the topics that are currently assigned to the group's members. */
-    public Set<String> topicsNow() {
+    public Set<String> assignedTopics() {
         return assigned.stream().map(PartitionId::topic).collect(Collectors.toSet());
     }
 }

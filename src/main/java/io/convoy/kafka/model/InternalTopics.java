@@ -7,31 +7,31 @@ import java.util.regex.Pattern;
 public final class InternalTopics {
 
     /** Strimzi's brokers write Cruise Control metrics continuously, so a wait for writes to stop would never end. */
-    private static final String OF_CRUISE_CONTROL = "strimzi\\.cruisecontrol\\..*";
+    private static final String CRUISE_CONTROL_PATTERN = "strimzi\\.cruisecontrol\\..*";
 
     /**
      * The regular expression for internal topics, also passed to MirrorMaker. MirrorMaker never copies most of them
      * under their own names, however it is configured.
      */
     public static final String PATTERN =
-            "__.*|\\..*|heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal|" + OF_CRUISE_CONTROL;
+            "__.*|\\..*|heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal|" + CRUISE_CONTROL_PATTERN;
 
     private static final Predicate<String> INTERNAL = Pattern.compile(PATTERN).asMatchPredicate();
 
     /** Matches the internal topics that are certain not to belong to an application. */
-    private static final Predicate<String> OF_TOOLS = Pattern.compile(
+    private static final Predicate<String> KNOWN_SYSTEM_TOPIC = Pattern.compile(
                     "__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|strimzi.*)|.*\\.internal|"
-                            + OF_CRUISE_CONTROL)
+                            + CRUISE_CONTROL_PATTERN)
             .asMatchPredicate();
 
     private InternalTopics() {}
 
-    public static boolean isNone(String topic) {
+    public static boolean isUserTopic(String topic) {
         return !INTERNAL.test(topic);
     }
 
     /** Returns whether the topic has an internal-looking name but may still belong to an application. */
-    public static boolean isDoubtful(String topic) {
-        return INTERNAL.test(topic) && !OF_TOOLS.test(topic);
+    public static boolean isPossiblyUserTopic(String topic) {
+        return INTERNAL.test(topic) && !KNOWN_SYSTEM_TOPIC.test(topic);
     }
 }

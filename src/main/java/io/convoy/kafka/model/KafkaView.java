@@ -33,36 +33,36 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
     }
 
     /** Returns a copy of this snapshot with the brokers replaced and the given partitions replaced or added. */
-    public KafkaView with(List<LiveBroker> alive, List<PartitionState> fresh) {
-        Map<PartitionId, PartitionState> known =
-                fresh.stream().collect(Collectors.toMap(PartitionState::id, partition -> partition));
-        List<PartitionState> now = partitions.stream()
+    public KafkaView withRefreshed(List<LiveBroker> liveBrokers, List<PartitionState> refreshedPartitions) {
+        Map<PartitionId, PartitionState> refreshedById =
+                refreshedPartitions.stream().collect(Collectors.toMap(PartitionState::id, partition -> partition));
+        List<PartitionState> merged = partitions.stream()
                 .map(partition ->
-                        Optional.ofNullable(known.remove(partition.id())).orElse(partition))
+                        Optional.ofNullable(refreshedById.remove(partition.id())).orElse(partition))
                 .collect(Collectors.toCollection(ArrayList::new));
-        now.addAll(known.values());
-        return new KafkaView(clusterId, alive, now, disks);
+        merged.addAll(refreshedById.values());
+        return new KafkaView(clusterId, liveBrokers, merged, disks);
     }
 
     /** Returns whether a partition that is not being reassigned has an out-of-sync replica on a live broker. */
     public boolean hasLaggingReplicas() {
-        return anyLagging().isPresent();
+        return findLaggingPartition().isPresent();
     }
 
     /** Finds a partition that is not being reassigned and has an out-of-sync replica on a live broker. */
-    public Optional<PartitionState> anyLagging() {
-        Set<BrokerId> alive = brokers.stream().map(LiveBroker::id).collect(Collectors.toSet());
+    public Optional<PartitionState> findLaggingPartition() {
+        Set<BrokerId> liveIds = brokers.stream().map(LiveBroker::id).collect(Collectors.toSet());
         return partitions.stream()
-                .filter(partition -> lags(partition.replicas(), alive))
+                .filter(partition -> hasLaggingReplica(partition.replicas(), liveIds))
                 .findFirst();
     }
 
-    private static boolean lags(Replicas replicas, Set<BrokerId> alive) {
+    private static boolean hasLaggingReplica(Replicas replicas, Set<BrokerId> liveIds) {
         return !replicas.isBeingReassigned()
                 && replicas.inSync().size() < replicas.assigned().size()
                 && replicas.assigned().stream()
                         .anyMatch(broker ->
-                                alive.contains(broker) && !replicas.inSync().contains(broker));
+                                liveIds.contains(broker) && !replicas.inSync().contains(broker));
     }
 
     /**
@@ -70,18 +70,18 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
      *
      * @param freeSpace the free disk space; empty if it was not requested or the broker is older than 3.3
      */
-    public record LiveBroker(BrokerId id, String host, int port, Optional<String> rack, Optional<ByteSize> free) {
+    public record LiveBroker(BrokerId id, String host, int port, Optional<String> rack, Optional<ByteSize> freeSpace) {
 
         public LiveBroker(BrokerId id, String host, int port, Optional<String> rack) {
             this(id, host, port, rack, Optional.empty());
         }
     }
 
-    public Optional<LiveBroker> broker(int id) {
+    public Optional<LiveBroker> findBroker(int id) {
         return brokers.stream().filter(broker -> broker.id().value() == id).findFirst();
     }
 
-    public Optional<LiveBroker> brokerAt(String host) {
+    public Optional<LiveBroker> findBrokerByHost(String host) {
         return brokers.stream().filter(broker -> broker.host().equals(host)).findFirst();
     }
 
@@ -99,7 +99,7 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
                 : capacities.stream()
                         .flatMap(Optional::stream)
                         .min(Comparator.naturalOrder())
-                        .map(least -> new ByteSize(least * capacities.size()));
+                        .map(smallest -> new ByteSize(smallest * capacities.size()));
     }
 
     public boolean hasTopic(String name) {
@@ -107,24 +107,24 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
     }
 
     /** Counts the partitions that have a replica on the broker, including replicas that are being added. */
-    public long replicasOn(BrokerId broker) {
+    public long countReplicasOn(BrokerId broker) {
         return partitions.stream()
                 .filter(partition -> partition.replicas().assigned().contains(broker))
                 .count();
     }
 
     /** Returns the total size of all partitions, counting one replica of each. */
-    public ByteSize data() {
-        return data(partition -> true);
+    public ByteSize dataSize() {
+        return sumSizes(partition -> true);
     }
 
     /** Returns the size of one topic, counting one replica of each partition. */
-    public ByteSize dataOf(String topic) {
-        return data(partition -> partition.id().topic().equals(topic));
+    public ByteSize dataSizeOf(String topic) {
+        return sumSizes(partition -> partition.id().topic().equals(topic));
     }
 
     /** Returns the size of each topic, counting all replicas. */
-    public Map<String, ByteSize> dataByTopic() {
+    public Map<String, ByteSize> replicatedSizeByTopic() {
         return partitions.stream()
                 .collect(Collectors.toMap(
                         partition -> partition.id().topic(),
@@ -133,9 +133,9 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
                         ByteSize::plus));
     }
 
-    private ByteSize data(Predicate<PartitionState> which) {
+    private ByteSize sumSizes(Predicate<PartitionState> filter) {
         return new ByteSize(partitions.stream()
-                .filter(which)
+                .filter(filter)
                 .mapToLong(partition -> partition.size().bytes())
                 .sum());
     }

@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
  */
 public record Listener(String name, String host, int port) {
 
-    private static final Pattern FORM = Pattern.compile("([^:/\\s]+)://(\\S*):(\\d{1,5})");
+    private static final Pattern ENTRY_PATTERN = Pattern.compile("([^:/\\s]+)://(\\S*):(\\d{1,5})");
     private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "[::]", "::");
 
     /** Parses a comma-separated list and skips entries that are not of the form {@code NAME://host:port}. */
     public static List<Listener> parseAll(String text) {
         return Arrays.stream(text.split(",", -1))
-                .map(entry -> FORM.matcher(entry.strip()))
+                .map(entry -> ENTRY_PATTERN.matcher(entry.strip()))
                 .filter(Matcher::matches)
                 .map(parts -> new Listener(
                         parts.group(1).toUpperCase(Locale.ROOT), parts.group(2), Integer.parseInt(parts.group(3))))
@@ -43,8 +43,8 @@ public record Listener(String name, String host, int port) {
         return WILDCARDS.contains(host);
     }
 
-    public Listener withHost(String other) {
-        return new Listener(name, other, port);
+    public Listener withHost(String newHost) {
+        return new Listener(name, newHost, port);
     }
 
     @Override

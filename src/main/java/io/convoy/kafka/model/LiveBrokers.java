@@ -16,7 +16,7 @@ public record LiveBrokers(String clusterId, List<LiveBroker> brokers) {
         brokers = brokers.stream().sorted(Comparator.comparing(LiveBroker::id)).toList();
     }
 
-    public Optional<LiveBroker> broker(int id) {
+    public Optional<LiveBroker> findBroker(int id) {
         return brokers.stream().filter(broker -> broker.id().value() == id).findFirst();
     }
 

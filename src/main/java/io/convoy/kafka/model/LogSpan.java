@@ -8,7 +8,7 @@ package io.convoy.kafka.model;
  */
 public record LogSpan(long start, long end) {
 
-    static final LogSpan NOTHING = new LogSpan(0, 0);
+    static final LogSpan EMPTY = new LogSpan(0, 0);
 
     public boolean isEmpty() {
         return start == end;
@@ -18,7 +18,7 @@ public record LogSpan(long start, long end) {
      * Returns the number of offsets from the given offset to the end, not counting records that have already been
      * deleted.
      */
-    public long behind(long read) {
-        return Math.max(0, end - Math.max(start, read));
+    public long lagFrom(long offset) {
+        return Math.max(0, end - Math.max(start, offset));
     }
 }

@@ -11,15 +11,15 @@ import java.util.Set;
  * @param reportedReplicas the replicas as the cluster reports them; unlike {@code replicas}, they include those on
  *     permanently lost brokers
  */
-public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, int minInSync, Replicas listed) {
+public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, int minInSync, Replicas reportedReplicas) {
 
     public PartitionState(PartitionId id, Replicas replicas, ByteSize size, int minInSync) {
         this(id, replicas, size, minInSync, replicas);
     }
 
     /** Returns a copy whose {@code replicas} exclude these permanently lost brokers. */
-    public PartitionState without(Set<BrokerId> gone) {
-        return gone.isEmpty() ? this : new PartitionState(id, replicas.without(gone), size, minInSync, listed);
+    public PartitionState withoutBrokers(Set<BrokerId> lostBrokers) {
+        return lostBrokers.isEmpty() ? this : new PartitionState(id, replicas.withoutBrokers(lostBrokers), size, minInSync, reportedReplicas);
     }
 
     /**
@@ -27,19 +27,19 @@ public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, i
      * is reassigned.
      */
     public boolean listsLostBroker() {
-        return listed.assigned().size() > replicas.assigned().size();
+        return reportedReplicas.assigned().size() > replicas.assigned().size();
     }
 
     /**
      * Returns the number of in-sync replicas that the partition must keep: {@code min.insync.replicas}, capped at the
      * replication factor as in KIP-966. With a higher setting, no write with {@code acks=all} ever succeeded.
      */
-    public int minInSync(int replicationFactor) {
+    public int effectiveMinInSync(int replicationFactor) {
         return Math.min(minInSync, replicationFactor);
     }
 
     /** Returns whether a running reassignment copies to a permanently lost broker and therefore cannot finish. */
     public boolean waitsForLostBroker() {
-        return listed.adding().size() > replicas.adding().size();
+        return reportedReplicas.adding().size() > replicas.adding().size();
     }
 }

@@ -34,7 +34,7 @@ public record Replicas(
     }
 
     /** Creates the replicas of a partition that is not being reassigned. */
-    public static Replicas atRest(List<BrokerId> assigned, Optional<BrokerId> leader, Set<BrokerId> inSync) {
+    public static Replicas withoutReassignment(List<BrokerId> assigned, Optional<BrokerId> leader, Set<BrokerId> inSync) {
         return new Replicas(assigned, leader, inSync, Set.of(), Set.of());
     }
 
@@ -42,16 +42,16 @@ public record Replicas(
      * Returns the replicas without those on permanently lost brokers. Returns this object unchanged if no replica would
      * remain.
      */
-    public Replicas without(Set<BrokerId> gone) {
-        List<BrokerId> rest =
-                assigned.stream().filter(broker -> !gone.contains(broker)).toList();
-        return rest.isEmpty() || rest.size() == assigned.size()
+    public Replicas withoutBrokers(Set<BrokerId> lostBrokers) {
+        List<BrokerId> remaining =
+                assigned.stream().filter(broker -> !lostBrokers.contains(broker)).toList();
+        return remaining.isEmpty() || remaining.size() == assigned.size()
                 ? this
-                : new Replicas(rest, leader, minus(inSync, gone), minus(adding, gone), minus(removing, gone));
+                : new Replicas(remaining, leader, minus(inSync, lostBrokers), minus(adding, lostBrokers), minus(removing, lostBrokers));
     }
 
-    private static Set<BrokerId> minus(Set<BrokerId> brokers, Set<BrokerId> gone) {
-        return brokers.stream().filter(broker -> !gone.contains(broker)).collect(Collectors.toSet());
+    private static Set<BrokerId> minus(Set<BrokerId> brokers, Set<BrokerId> lostBrokers) {
+        return brokers.stream().filter(broker -> !lostBrokers.contains(broker)).collect(Collectors.toSet());
     }
 
     public boolean isBeingReassigned() {
@@ -60,13 +60,13 @@ public record Replicas(
 
     /** Returns whether a reassignment to exactly these brokers, in any order, is running. */
     public boolean isMovingTo(Collection<BrokerId> brokers) {
-        Set<BrokerId> wanted = new HashSet<>(assigned);
-        wanted.removeAll(removing);
-        return isBeingReassigned() && wanted.equals(Set.copyOf(brokers));
+        Set<BrokerId> target = new HashSet<>(assigned);
+        target.removeAll(removing);
+        return isBeingReassigned() && target.equals(Set.copyOf(brokers));
     }
 
     /** Returns the assigned replicas except those that are still being added. */
-    public List<BrokerId> present() {
+    public List<BrokerId> existing() {
         return adding.isEmpty()
                 ? assigned
                 : assigned.stream().filter(broker -> !adding.contains(broker)).toList();

@@ -13,20 +13,20 @@ class AssignmentDecisionStore implements PanacheRepositoryBase<AssignmentDecisio
 
     @Override
     @Transactional
-    public AssignmentDecision of(RunId run) {
+    public AssignmentDecision load(RunId run) {
         return findByIdOptional(run.value())
                 .map(row -> new AssignmentDecision(
                         AssignmentDecisionText.parse(row.from), AssignmentDecisionText.parse(row.to)))
-                .orElse(AssignmentDecision.NOTHING);
+                .orElse(AssignmentDecision.NONE);
     }
 
     @Override
     @Transactional
-    public void keep(RunId run, AssignmentDecision settled) {
+    public void save(RunId run, AssignmentDecision decision) {
         AssignmentDecisionRow row =
                 findByIdOptional(run.value()).orElseGet(() -> new AssignmentDecisionRow(run.value()));
-        row.from = AssignmentDecisionText.of(settled.from());
-        row.to = AssignmentDecisionText.of(settled.to());
+        row.from = AssignmentDecisionText.format(decision.from());
+        row.to = AssignmentDecisionText.format(decision.to());
         persist(row);
     }
 }

@@ -14,13 +14,13 @@ final class AssignmentDecisionText {
 
     private AssignmentDecisionText() {}
 
-    static String of(Assignment assignment) {
+    static String format(Assignment assignment) {
         return assignment.replicas().entrySet().stream()
-                .map(AssignmentDecisionText::line)
+                .map(AssignmentDecisionText::formatLine)
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String line(Map.Entry<PartitionId, List<BrokerId>> entry) {
+    private static String formatLine(Map.Entry<PartitionId, List<BrokerId>> entry) {
         String brokers = entry.getValue().stream().map(BrokerId::toString).collect(Collectors.joining(","));
         return entry.getKey().topic() + " " + entry.getKey().partition() + " " + brokers;
     }
@@ -30,11 +30,11 @@ final class AssignmentDecisionText {
         text.lines()
                 .map(line -> line.split(" ", -1))
                 .forEach(parts ->
-                        replicas.put(new PartitionId(parts[0], Integer.parseInt(parts[1])), brokers(parts[2])));
+                        replicas.put(new PartitionId(parts[0], Integer.parseInt(parts[1])), parseBrokers(parts[2])));
         return new Assignment(replicas);
     }
 
-    private static List<BrokerId> brokers(String text) {
+    private static List<BrokerId> parseBrokers(String text) {
         return Arrays.stream(text.split(",", -1))
                 .map(Integer::valueOf)
                 .map(BrokerId::new)

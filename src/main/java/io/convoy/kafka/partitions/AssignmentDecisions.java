@@ -10,7 +10,7 @@ import io.convoy.kafka.placement.AssignmentDecision;
 public interface AssignmentDecisions {
 
     /** Returns the stored decision of a run, or {@link AssignmentDecision#NONE} if there is none. */
-    AssignmentDecision of(RunId run);
+    AssignmentDecision load(RunId run);
 
-    void keep(RunId run, AssignmentDecision settled);
+    void save(RunId run, AssignmentDecision decision);
 }

@@ -1,5 +1,6 @@
 package io.convoy.kafka.partitions;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.kafka.client.KafkaConnection;
 import java.time.Duration;
 import java.util.Map;
@@ -26,139 +27,139 @@ import org.jboss.logging.Logger;
 final class Canary implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(Canary.class);
-    private static final Duration EVERY = Duration.ofMillis(50);
+    private static final Duration SEND_INTERVAL = Duration.ofMillis(50);
     private static final long NEVER = 0;
-    private static final Duration UNASKED = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
     /** The delay before a rejected login is retried, because some systems count failed logins. */
-    private static final Duration REFUSED = Duration.ofSeconds(15);
+    private static final Duration LOGIN_RETRY_DELAY = Duration.ofSeconds(15);
 
-    private static final byte[] RECORD = {};
+    private static final byte[] EMPTY_RECORD = {};
 
-    private final Perch perch;
+    private final CanaryTarget target;
     private final Producer<byte[], byte[]> producer;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Canary::thread);
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(Canary::newDaemonThread);
     private final Map<Integer, Long> waitingSinceNanos = new ConcurrentHashMap<>();
-    private final AtomicLong longestNanos = new AtomicLong();
-    private final AtomicLong askedAtNanos = new AtomicLong(System.nanoTime());
+    private final AtomicLong maxWaitNanos = new AtomicLong();
+    private final AtomicLong lastReadAtNanos = new AtomicLong(System.nanoTime());
     /**
      * The partitions that have acknowledged a record. The first write to a partition is not measured, because it
      * includes the connection setup.
      */
-    private final Set<Integer> heard = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> acknowledgedPartitions = ConcurrentHashMap.newKeySet();
 
-    private final AtomicLong refusedAtNanos = new AtomicLong(NEVER);
+    private final AtomicLong loginRejectedAtNanos = new AtomicLong(NEVER);
     private volatile String lastFailure = "none has been acknowledged yet";
 
-    Canary(Perch perch, Producer<byte[], byte[]> producer) {
-        this.perch = perch;
+    Canary(CanaryTarget target, Producer<byte[], byte[]> producer) {
+        this.target = target;
         this.producer = producer;
-        var unused = thread.scheduleWithFixedDelay(this::sing, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = executor.scheduleWithFixedDelay(this::sendToIdlePartitions, 0, SEND_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The cluster and the topic to which a canary writes. */
-    record Perch(KafkaConnection way, String topic) {}
+    record CanaryTarget(@JsonProperty("way") KafkaConnection connection, String topic) {}
 
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "kafka-canary");
+    private static Thread newDaemonThread(Runnable task) {
+        Thread thread = new Thread(task, "kafka-canary");
         thread.setDaemon(true);
         return thread;
     }
 
-    Perch perch() {
-        return perch;
+    CanaryTarget target() {
+        return target;
     }
 
     /** Returns whether this canary has stopped and a new one may be started. */
-    boolean isOver() {
-        return thread.isShutdown() && (!isRefused() || isLater(refusedAtNanos.get(), REFUSED));
+    boolean isReplaceable() {
+        return executor.isShutdown() && (!isLoginRejected() || hasElapsed(loginRejectedAtNanos.get(), LOGIN_RETRY_DELAY));
     }
 
-    private boolean isRefused() {
-        return refusedAtNanos.get() != NEVER;
+    private boolean isLoginRejected() {
+        return loginRejectedAtNanos.get() != NEVER;
     }
 
-    private static boolean isLater(long sinceNanos, Duration span) {
-        return System.nanoTime() - sinceNanos > span.toNanos();
+    private static boolean hasElapsed(long sinceNanos, Duration duration) {
+        return System.nanoTime() - sinceNanos > duration.toNanos();
     }
 
     /**
      * Returns the longest wait since the previous call. There is no measurement until a record has been acknowledged,
      * because an unwritable topic reveals nothing about the reassignment.
      */
-    ProducerLatency.Felt felt() {
+    ProducerLatency.LatencyReading readLatency() {
         long now = System.nanoTime();
-        askedAtNanos.set(now);
-        long waiting = waitingSinceNanos.entrySet().stream()
-                .filter(partition -> heard.contains(partition.getKey()))
+        lastReadAtNanos.set(now);
+        long maxPendingNanos = waitingSinceNanos.entrySet().stream()
+                .filter(partition -> acknowledgedPartitions.contains(partition.getKey()))
                 .mapToLong(partition -> now - partition.getValue())
                 .max()
                 .orElse(0);
-        long longest = Math.max(longestNanos.getAndSet(0), waiting);
-        return heard.isEmpty() || isRefused()
-                ? ProducerLatency.Felt.silent("of its records in " + perch.topic() + " " + lastFailure)
-                : ProducerLatency.Felt.of(Duration.ofNanos(longest));
+        long maxNanos = Math.max(maxWaitNanos.getAndSet(0), maxPendingNanos);
+        return acknowledgedPartitions.isEmpty() || isLoginRejected()
+                ? ProducerLatency.LatencyReading.failed("of its records in " + target.topic() + " " + lastFailure)
+                : ProducerLatency.LatencyReading.of(Duration.ofNanos(maxNanos));
     }
 
-    private void sing() {
-        if (isRefused() || isLater(askedAtNanos.get(), UNASKED)) {
+    private void sendToIdlePartitions() {
+        if (isLoginRejected() || hasElapsed(lastReadAtNanos.get(), IDLE_TIMEOUT)) {
             close();
             return;
         }
         try {
-            producer.partitionsFor(perch.topic()).stream()
+            producer.partitionsFor(target.topic()).stream()
                     .map(PartitionInfo::partition)
                     .filter(partition -> waitingSinceNanos.putIfAbsent(partition, System.nanoTime()) == null)
-                    .forEach(this::send);
+                    .forEach(this::sendRecord);
         } catch (KafkaException e) {
-            failed(e);
+            recordFailure(e);
         }
     }
 
-    private void send(int partition) {
+    private void sendRecord(int partition) {
         try {
             var unused = producer.send(
-                    new ProducerRecord<>(perch.topic(), partition, null, RECORD),
-                    (where, failure) -> answered(partition, Optional.ofNullable(failure)));
+                    new ProducerRecord<>(target.topic(), partition, null, EMPTY_RECORD),
+                    (metadata, failure) -> recordResponse(partition, Optional.ofNullable(failure)));
         } catch (KafkaException e) {
             waitingSinceNanos.remove(partition);
             throw e;
         }
     }
 
-    private void answered(int partition, Optional<Exception> failure) {
-        Long since = waitingSinceNanos.remove(partition);
-        if (since != null && heard.contains(partition)) {
-            longestNanos.accumulateAndGet(System.nanoTime() - since, Math::max);
+    private void recordResponse(int partition, Optional<Exception> failure) {
+        Long sentAtNanos = waitingSinceNanos.remove(partition);
+        if (sentAtNanos != null && acknowledgedPartitions.contains(partition)) {
+            maxWaitNanos.accumulateAndGet(System.nanoTime() - sentAtNanos, Math::max);
         }
-        failure.ifPresentOrElse(thrown -> failed(partition, thrown), () -> heard.add(partition));
+        failure.ifPresentOrElse(exception -> recordFailure(partition, exception), () -> acknowledgedPartitions.add(partition));
     }
 
     /**
      * Records a failed write. A retriable failure counts as a wait. After any other failure the partition is no longer
      * measured, so that an immediate rejection is not mistaken for low latency.
      */
-    private void failed(int partition, Exception thrown) {
-        failed(thrown);
-        if (!(thrown instanceof RetriableException)) {
-            heard.remove(partition);
+    private void recordFailure(int partition, Exception exception) {
+        recordFailure(exception);
+        if (!(exception instanceof RetriableException)) {
+            acknowledgedPartitions.remove(partition);
         }
     }
 
-    private void failed(Exception thrown) {
-        String reason = String.valueOf(thrown.getMessage()).lines().findFirst().orElse("");
-        LOG.debugf("The canary cannot write to %s: %s", perch.topic(), reason);
-        if (isRefused()) {
+    private void recordFailure(Exception exception) {
+        String reason = String.valueOf(exception.getMessage()).lines().findFirst().orElse("");
+        LOG.debugf("The canary cannot write to %s: %s", target.topic(), reason);
+        if (isLoginRejected()) {
             return;
         }
         lastFailure = "none is acknowledged: " + reason;
-        if (thrown instanceof AuthenticationException) {
-            refusedAtNanos.set(System.nanoTime());
+        if (exception instanceof AuthenticationException) {
+            loginRejectedAtNanos.set(System.nanoTime());
         }
     }
 
     @Override
     public void close() {
-        thread.shutdown();
+        executor.shutdown();
         producer.close(Duration.ZERO);
     }
 }

@@ -13,27 +13,27 @@ import java.util.Optional;
 record CopySpeed(Instant since, long left) {
 
     /** A shorter measurement is not representative, because the largest partitions are copied first. */
-    private static final Duration ENOUGH = Duration.ofMinutes(2);
+    private static final Duration MIN_WINDOW = Duration.ofMinutes(2);
 
     /**
      * The speed varies during the day with the load of clients and of other tenants, so older measurements are
      * discarded.
      */
-    private static final Duration TOO_LONG = Duration.ofHours(1);
+    private static final Duration MAX_WINDOW = Duration.ofHours(1);
 
     /** Starts a new measurement window if the current one is too old or the remaining bytes have grown. */
-    CopySpeed renewed(Instant now, long leftNow) {
-        return Duration.between(since, now).compareTo(TOO_LONG) > 0 || leftNow > left
-                ? new CopySpeed(now, leftNow)
+    CopySpeed restartIfStale(Instant now, long remainingBytes) {
+        return Duration.between(since, now).compareTo(MAX_WINDOW) > 0 || remainingBytes > left
+                ? new CopySpeed(now, remainingBytes)
                 : this;
     }
 
     /** Estimates the time needed to copy the remaining bytes; empty if the speed is not known yet. */
-    Optional<Duration> rest(Instant now, long leftNow) {
-        Duration passed = Duration.between(since, now);
-        long copied = left - leftNow;
-        return passed.compareTo(ENOUGH) < 0 || copied <= 0
+    Optional<Duration> estimateRemainingTime(Instant now, long remainingBytes) {
+        Duration elapsed = Duration.between(since, now);
+        long copiedBytes = left - remainingBytes;
+        return elapsed.compareTo(MIN_WINDOW) < 0 || copiedBytes <= 0
                 ? Optional.empty()
-                : Optional.of(Duration.ofSeconds(Math.round((double) passed.toSeconds() * leftNow / copied)));
+                : Optional.of(Duration.ofSeconds(Math.round((double) elapsed.toSeconds() * remainingBytes / copiedBytes)));
     }
 }

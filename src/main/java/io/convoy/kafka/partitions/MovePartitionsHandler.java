@@ -9,23 +9,23 @@ import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.BrokersSeen;
+import io.convoy.kafka.model.ObservedBrokers;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.Traffic;
-import io.convoy.kafka.partitions.MissingBrokers.Missing;
-import io.convoy.kafka.partitions.ProducerLatency.Felt;
+import io.convoy.kafka.partitions.MissingBrokerTracker.MissingBrokerStatus;
+import io.convoy.kafka.partitions.ProducerLatency.LatencyReading;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
-import io.convoy.kafka.reassignment.Crossing;
-import io.convoy.kafka.reassignment.HealthChecks;
+import io.convoy.kafka.reassignment.CrossSiteCopyMode;
+import io.convoy.kafka.reassignment.PartitionHealthChecks;
 import io.convoy.kafka.reassignment.ReassignmentOperation;
 import io.convoy.kafka.reassignment.ReassignmentOptions;
 import io.convoy.kafka.reassignment.ReassignmentPlan;
 import io.convoy.kafka.reassignment.ReassignmentPlanner;
 import io.convoy.kafka.reassignment.ReassignmentRequest;
-import io.convoy.kafka.throttle.Throttling;
+import io.convoy.kafka.throttle.ThrottleManager;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -44,39 +44,39 @@ import java.util.stream.Stream;
  * full scans, {@link TrackedReassignment} reads only the moving topics.
  */
 @Singleton
-public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMemory> {
+public class MovePartitionsHandler implements StepHandler<MovePartitions, ReassignmentMemory> {
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
     private final AssignmentDecisions decisions;
-    private final Throttling throttling;
-    private final ProducerLatency producers;
-    private final MissingBrokers missing;
-    private final Admissions admissions = new Admissions();
-    private final Map<RunId, WatchedMove> watched = new ConcurrentHashMap<>();
+    private final ThrottleManager throttleManager;
+    private final ProducerLatency producerLatency;
+    private final MissingBrokerTracker missingBrokerTracker;
+    private final UncordonTracker uncordonTracker = new UncordonTracker();
+    private final Map<RunId, TrackedReassignment> trackedReassignments = new ConcurrentHashMap<>();
 
     /**
      * The in-memory step memory of {@link #moveLatePartitions}, by run. It is needed because the throttle is adapted
      * from the previous poll's sample.
      */
-    private final Map<RunId, MoveMemory> late = new ConcurrentHashMap<>();
+    private final Map<RunId, ReassignmentMemory> latePartitionMemories = new ConcurrentHashMap<>();
 
     @Inject
     public MovePartitionsHandler(
-            KafkaConnections links, AssignmentDecisions decisions, Throttling throttling, ProducerLatency producers) {
-        this(links, decisions, throttling, producers, new MissingBrokers());
+            KafkaConnections connections, AssignmentDecisions decisions, ThrottleManager throttleManager, ProducerLatency producerLatency) {
+        this(connections, decisions, throttleManager, producerLatency, new MissingBrokerTracker());
     }
 
     MovePartitionsHandler(
-            KafkaConnections links,
+            KafkaConnections connections,
             AssignmentDecisions decisions,
-            Throttling throttling,
-            ProducerLatency producers,
-            MissingBrokers missing) {
-        this.links = links;
+            ThrottleManager throttleManager,
+            ProducerLatency producerLatency,
+            MissingBrokerTracker missingBrokerTracker) {
+        this.connections = connections;
         this.decisions = decisions;
-        this.throttling = throttling;
-        this.producers = producers;
-        this.missing = missing;
+        this.throttleManager = throttleManager;
+        this.producerLatency = producerLatency;
+        this.missingBrokerTracker = missingBrokerTracker;
     }
 
     @Override
@@ -85,12 +85,12 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
     }
 
     @Override
-    public Class<MoveMemory> memoryType() {
-        return MoveMemory.class;
+    public Class<ReassignmentMemory> memoryType() {
+        return ReassignmentMemory.class;
     }
 
     @Override
-    public Outcome advance(MovePartitions step, StepContext context, StepMemory<MoveMemory> memory) {
+    public Outcome advance(MovePartitions step, StepContext context, StepMemory<ReassignmentMemory> memory) {
         return advance(step, context, memory, List.of());
     }
 
@@ -100,26 +100,26 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
      * @param retiringBrokers the brokers that were emptied earlier and may have been stopped since
      */
     private Outcome advance(
-            MovePartitions step, StepContext context, StepMemory<MoveMemory> memory, List<Integer> retiring) {
-        LiveCluster live = links.to(context.cluster());
-        Optional<WatchedMove> known =
-                Optional.ofNullable(watched.remove(context.run())).filter(move -> move.isSeenAgain(step, live));
-        if (known.isPresent()) {
-            KafkaView seen = known.get().view();
-            return told(step, context, memory, seen, round -> goOn(known.get(), round, List.of()));
+            MovePartitions step, StepContext context, StepMemory<ReassignmentMemory> memory, List<Integer> retiringBrokers) {
+        LiveCluster liveCluster = connections.getCluster(context.cluster());
+        Optional<TrackedReassignment> tracked =
+                Optional.ofNullable(trackedReassignments.remove(context.run())).filter(reassignment -> reassignment.tryRefresh(step, liveCluster));
+        if (tracked.isPresent()) {
+            KafkaView cachedView = tracked.get().movingTopicsView();
+            return runWithLatencyFeedback(step, context, memory, cachedView, poll -> advanceReassignment(tracked.get(), poll, List.of()));
         }
-        long began = System.nanoTime();
-        KafkaView view = live.look();
-        NewPartitions fresh = new NewPartitions(step, live, view);
-        List<Integer> admitted =
-                Stream.concat(retiring.stream(), step.destination().stream()).toList();
-        admissions.admit(context.run(), fresh.alive(admitted), fresh::admit);
-        Missing away = missing.look(context.run(), step, view, context.now()).givingUp(retiring);
-        Outcome outcome = away.told(told(step, context, memory, view, round -> look(round, away, began)));
+        long startNanos = System.nanoTime();
+        KafkaView view = liveCluster.readState();
+        ReassignmentCordons cordons = new ReassignmentCordons(step, liveCluster, view);
+        List<Integer> brokersToUncordon =
+                Stream.concat(retiringBrokers.stream(), step.destination().stream()).toList();
+        uncordonTracker.uncordonNewBrokers(context.run(), cordons.filterLive(brokersToUncordon), cordons::uncordon);
+        MissingBrokerStatus missingBrokers = missingBrokerTracker.update(context.run(), step, view, context.now()).markAsLost(retiringBrokers);
+        Outcome outcome = missingBrokers.addEvidence(runWithLatencyFeedback(step, context, memory, view, poll -> planAndAdvance(poll, missingBrokers, startNanos)));
         if (outcome instanceof Outcome.Done done) {
-            admissions.end(context.run());
-            producers.rest(context.cluster());
-            return fresh.keepOff(done);
+            uncordonTracker.forgetRun(context.run());
+            producerLatency.stopMeasuring(context.cluster());
+            return cordons.cordonSourceBrokers(done);
         }
         return outcome;
     }
@@ -129,7 +129,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
      * the retirement of either group.
      */
     public boolean hasMoved(RunId run) {
-        return !decisions.of(run).equals(AssignmentDecision.NOTHING);
+        return !decisions.load(run).equals(AssignmentDecision.NONE);
     }
 
     /**
@@ -137,75 +137,75 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
      * uncordoned too, because Kafka after 4.3.1 refuses to add a replica to a partition that has one on a cordoned
      * broker.
      */
-    public Outcome drain(MovePartitions step, StepContext context) {
-        StepMemory<MoveMemory> memory =
-                new StepMemory<>(Optional.of(late.getOrDefault(context.run(), MoveMemory.NOTHING)));
+    public Outcome moveLatePartitions(MovePartitions step, StepContext context) {
+        StepMemory<ReassignmentMemory> memory =
+                new StepMemory<>(Optional.of(latePartitionMemories.getOrDefault(context.run(), ReassignmentMemory.EMPTY)));
         Outcome outcome = advance(step, context, memory, step.source());
         if (outcome instanceof Outcome.Done) {
-            late.remove(context.run());
+            latePartitionMemories.remove(context.run());
         } else {
-            memory.get().ifPresent(known -> late.put(context.run(), known));
+            memory.get().ifPresent(stepMemory -> latePartitionMemories.put(context.run(), stepMemory));
         }
         return outcome;
     }
 
     /** Adapts the concurrency to the producers' latency, runs the action, and adds the latency to its outcome. */
-    private Outcome told(
+    private Outcome runWithLatencyFeedback(
             MovePartitions step,
             StepContext context,
-            StepMemory<MoveMemory> memory,
+            StepMemory<ReassignmentMemory> memory,
             KafkaView view,
-            Function<ReassignmentRound, Outcome> look) {
-        MoveMemory known = memory.get().orElse(MoveMemory.NOTHING);
-        Felt felt = producers.felt(context.cluster(), view);
-        MovePace pace = known.pace()
-                .orElseGet(() -> MovePace.first(step.batch(), context.now()))
-                .felt(
-                        felt.longestStall(),
-                        view.hasLaggingReplicas() || producers.hasRisen(context),
+            Function<ReassignmentPoll, Outcome> action) {
+        ReassignmentMemory stepMemory = memory.get().orElse(ReassignmentMemory.EMPTY);
+        LatencyReading latency = producerLatency.readLatency(context.cluster(), view);
+        ReassignmentConcurrency concurrency = stepMemory.concurrency()
+                .orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), context.now()))
+                .adapt(
+                        latency.maxWait(),
+                        view.hasLaggingReplicas() || producerLatency.hasRisen(context),
                         step.batch(),
                         context.now());
-        memory.set(known.with(pace));
+        memory.set(stepMemory.withConcurrency(concurrency));
         Outcome outcome =
-                look.apply(new ReassignmentRound(step, context, links.to(context.cluster()), view, throttling, memory));
-        return new PaceReport(step.batch(), pace, felt.silence()).on(outcome);
+                action.apply(new ReassignmentPoll(step, context, connections.getCluster(context.cluster()), view, throttleManager, memory));
+        return new ProducerImpactReport(step.batch(), concurrency, latency.failure()).addTo(outcome);
     }
 
-    private Outcome look(ReassignmentRound round, Missing away, long beganNanos) {
-        StepContext context = round.context();
-        Direction direction = Direction.of(round.step(), decisions.of(context.run()));
-        ReassignmentRequest request = request(round, direction.settled(), away);
-        List<PartitionId> ill = new HealthChecks(request).underMinInSync();
-        if (!ill.isEmpty()) {
-            return round.stopped(ill);
+    private Outcome planAndAdvance(ReassignmentPoll poll, MissingBrokerStatus missingBrokers, long startNanos) {
+        StepContext context = poll.context();
+        OrientedDecision direction = OrientedDecision.of(poll.step(), decisions.load(context.run()));
+        ReassignmentRequest request = buildRequest(poll, direction.decision(), missingBrokers);
+        List<PartitionId> underMinInSync = new PartitionHealthChecks(request).findUnderMinInSync();
+        if (!underMinInSync.isEmpty()) {
+            return poll.waitForMinInSync(underMinInSync);
         }
-        List<Objection> full = new FullDisks(round.step(), round.view()).relieve(round.live());
+        List<MigrationBlocker> fullDiskBlockers = new FullDiskCheck(poll.step(), poll.view()).cancelCopiesToFullDisks(poll.liveCluster());
         // In a rollback the disks may have been this full before the migration, so operations that copy nothing to them
         // continue.
-        if (!full.isEmpty() && context.direction() != RunState.Direction.BACK) {
-            return round.blocked(full);
+        if (!fullDiskBlockers.isEmpty() && context.direction() != RunState.Direction.BACK) {
+            return poll.toBlockedOutcome(fullDiskBlockers);
         }
-        if (!away.awaited().isEmpty()) {
-            return round.awaiting(away);
+        if (!missingBrokers.awaitedBrokers().isEmpty()) {
+            return poll.waitForBrokers(missingBrokers);
         }
         return ReassignmentPlanner.plan(request)
                 .match(
                         plan -> {
-                            record(plan.settled(), direction, context);
-                            return goOn(round, request, plan, full, Duration.ofNanos(System.nanoTime() - beganNanos));
+                            saveDecision(plan.decision(), direction, context);
+                            return advancePlan(poll, request, plan, fullDiskBlockers, Duration.ofNanos(System.nanoTime() - startNanos));
                         },
-                        round::blocked);
+                        poll::toBlockedOutcome);
     }
 
-    private Outcome goOn(
-            ReassignmentRound round,
+    private Outcome advancePlan(
+            ReassignmentPoll poll,
             ReassignmentRequest request,
             ReassignmentPlan plan,
-            List<Objection> full,
-            Duration took) {
+            List<MigrationBlocker> fullDiskBlockers,
+            Duration fullScanTime) {
         return plan.isComplete()
-                ? round.arrived()
-                : goOn(new WatchedMove(round.step(), request, plan, round.view(), took), round, full);
+                ? poll.complete()
+                : advanceReassignment(new TrackedReassignment(poll.step(), request, plan, poll.view(), fullScanTime), poll, fullDiskBlockers);
     }
 
     /**
@@ -213,77 +213,77 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
      *
      * @param fullDiskBlockers the blockers that describe full disks; empty if there are none
      */
-    private Outcome goOn(WatchedMove move, ReassignmentRound round, List<Objection> full) {
-        List<ReassignmentOperation> next =
-                move.next(round.memory(), round.context().now());
-        if (!full.isEmpty() && new FullDisks(round.step(), round.view()).wouldGet(next)) {
-            return round.blocked(full);
+    private Outcome advanceReassignment(TrackedReassignment reassignment, ReassignmentPoll poll, List<MigrationBlocker> fullDiskBlockers) {
+        List<ReassignmentOperation> operations =
+                reassignment.nextOperations(poll.memory(), poll.context().now());
+        if (!fullDiskBlockers.isEmpty() && new FullDiskCheck(poll.step(), poll.view()).wouldCopyToFullDisk(operations)) {
+            return poll.toBlockedOutcome(fullDiskBlockers);
         }
-        watched.put(round.context().run(), move);
-        return round.seeing(move.view())
-                .goOn(next, move.progress(round.memory(), round.context().now()));
+        trackedReassignments.put(poll.context().run(), reassignment);
+        return poll.withView(reassignment.movingTopicsView())
+                .startOperations(operations, reassignment.updateProgress(poll.memory(), poll.context().now()));
     }
 
     /**
      * Stores the decision before any partition moves, so that an instance that takes over does not choose different
      * targets.
      */
-    private void record(AssignmentDecision settled, Direction direction, StepContext context) {
-        if (!settled.equals(direction.settled())) {
-            decisions.keep(context.run(), direction.stored(settled));
+    private void saveDecision(AssignmentDecision decision, OrientedDecision direction, StepContext context) {
+        if (!decision.equals(direction.decision())) {
+            decisions.save(context.run(), direction.toStoredDirection(decision));
         }
     }
 
-    private static ReassignmentRequest request(ReassignmentRound round, AssignmentDecision settled, Missing away) {
-        MovePartitions step = round.step();
-        StepContext context = round.context();
-        KafkaView view = round.view();
-        Crossing crossing = step.crossesOnce() ? Crossing.ONCE : Crossing.EVERY_REPLICA;
-        SourceAndDestination sides = sides(step, context, view, away.absent());
+    private static ReassignmentRequest buildRequest(ReassignmentPoll poll, AssignmentDecision decision, MissingBrokerStatus missingBrokers) {
+        MovePartitions step = poll.step();
+        StepContext context = poll.context();
+        KafkaView view = poll.view();
+        CrossSiteCopyMode copyMode = step.crossesOnce() ? CrossSiteCopyMode.ONCE : CrossSiteCopyMode.EVERY_REPLICA;
+        SourceAndDestination sides = buildSides(step, context, view, missingBrokers.excludedBrokers());
         return new ReassignmentRequest(
                 view.partitions().stream()
-                        .map(partition -> partition.without(sides.lost()))
+                        .map(partition -> partition.withoutBrokers(sides.lostBrokers()))
                         .toList(),
                 sides,
-                settled,
-                new ReassignmentOptions(crossing, context.cluster().target().flatMap(target -> target.canaryTopic())),
-                settled.equals(AssignmentDecision.NOTHING)
-                        ? round.live().traffic(view, context.now())
+                decision,
+                new ReassignmentOptions(copyMode, context.cluster().target().flatMap(target -> target.canaryTopic())),
+                decision.equals(AssignmentDecision.NONE)
+                        ? poll.liveCluster().readTraffic(view, context.now())
                         : Traffic.UNKNOWN);
     }
 
-    private static SourceAndDestination sides(
-            MovePartitions step, StepContext context, KafkaView view, Set<BrokerId> lost) {
-        List<Integer> left = left(step.destination(), lost);
-        return left.isEmpty()
+    private static SourceAndDestination buildSides(
+            MovePartitions step, StepContext context, KafkaView view, Set<BrokerId> lostBrokers) {
+        List<Integer> liveDestinations = excludeLost(step.destination(), lostBrokers);
+        return liveDestinations.isEmpty()
                 ? new SourceAndDestination(
-                        BrokersSeen.of(step.source(), view), BrokersSeen.of(step.destination(), view))
+                        ObservedBrokers.fromIds(step.source(), view), ObservedBrokers.fromIds(step.destination(), view))
                 : new SourceAndDestination(
-                        BrokersSeen.of(left(step.source(), lost), view),
-                        BrokersSeen.of(left, view),
-                        lost,
+                        ObservedBrokers.fromIds(excludeLost(step.source(), lostBrokers), view),
+                        ObservedBrokers.fromIds(liveDestinations, view),
+                        lostBrokers,
                         context.direction() == RunState.Direction.BACK);
     }
 
-    private static List<Integer> left(List<Integer> brokers, Set<BrokerId> lost) {
-        return brokers.stream().filter(id -> !lost.contains(new BrokerId(id))).toList();
+    private static List<Integer> excludeLost(List<Integer> brokers, Set<BrokerId> lostBrokers) {
+        return brokers.stream().filter(id -> !lostBrokers.contains(new BrokerId(id))).toList();
     }
 
     /**
      * The stored assignment decision in the direction of the current step: reversed for a step that moves partitions
      * back.
      */
-    private record Direction(AssignmentDecision settled, boolean back) {
+    private record OrientedDecision(AssignmentDecision decision, boolean isReversed) {
 
-        static Direction of(MovePartitions step, AssignmentDecision stored) {
-            boolean back = stored.to().replicas().values().stream()
+        static OrientedDecision of(MovePartitions step, AssignmentDecision storedDecision) {
+            boolean isReversed = storedDecision.to().replicas().values().stream()
                     .flatMap(List::stream)
                     .anyMatch(broker -> step.source().contains(broker.value()));
-            return new Direction(back ? stored.reversed() : stored, back);
+            return new OrientedDecision(isReversed ? storedDecision.reversed() : storedDecision, isReversed);
         }
 
-        AssignmentDecision stored(AssignmentDecision fresh) {
-            return back ? fresh.reversed() : fresh;
+        AssignmentDecision toStoredDirection(AssignmentDecision newDecision) {
+            return isReversed ? newDecision.reversed() : newDecision;
         }
     }
 }

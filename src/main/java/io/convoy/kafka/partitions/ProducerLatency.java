@@ -10,7 +10,7 @@ import java.util.Optional;
 public interface ProducerLatency {
 
     /** Returns the longest producer wait since the previous call. */
-    Felt felt(Cluster cluster, KafkaView view);
+    LatencyReading readLatency(Cluster cluster, KafkaView view);
 
     /** Returns whether the brokers' metrics show that producers wait much longer than when the run began. */
     default boolean hasRisen(StepContext context) {
@@ -18,7 +18,7 @@ public interface ProducerLatency {
     }
 
     /** Stops the cluster's canary producer. */
-    void rest(Cluster cluster);
+    void stopMeasuring(Cluster cluster);
 
     /**
      * The result of one latency measurement.
@@ -27,17 +27,17 @@ public interface ProducerLatency {
      *     waiting; empty if there is no measurement
      * @param failure the reason why a configured canary has no measurement
      */
-    record Felt(Optional<Duration> longestStall, Optional<String> silence) {
+    record LatencyReading(Optional<Duration> maxWait, Optional<String> failure) {
 
         /** The reading for a cluster without a canary. */
-        static final Felt NOTHING = new Felt(Optional.empty(), Optional.empty());
+        static final LatencyReading NONE = new LatencyReading(Optional.empty(), Optional.empty());
 
-        public static Felt silent(String why) {
-            return new Felt(Optional.empty(), Optional.of(why));
+        public static LatencyReading failed(String reason) {
+            return new LatencyReading(Optional.empty(), Optional.of(reason));
         }
 
-        static Felt of(Duration longestStall) {
-            return new Felt(Optional.of(longestStall), Optional.empty());
+        static LatencyReading of(Duration maxWait) {
+            return new LatencyReading(Optional.of(maxWait), Optional.empty());
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record AssignmentDecision(Assignment from, Assignment to) {
 
-    public static final AssignmentDecision NOTHING = new AssignmentDecision(Assignment.NONE, Assignment.NONE);
+    public static final AssignmentDecision NONE = new AssignmentDecision(Assignment.NONE, Assignment.NONE);
 
     /** Returns the decision for the rollback, with both assignments swapped. */
     public AssignmentDecision reversed() {
@@ -25,19 +25,19 @@ public record AssignmentDecision(Assignment from, Assignment to) {
     /**
      * Returns the decision without these brokers, so that reassignments that were started without them still match it.
      */
-    public AssignmentDecision without(Set<BrokerId> lost) {
-        return lost.isEmpty() ? this : new AssignmentDecision(from.without(lost), to.without(lost));
+    public AssignmentDecision withoutBrokers(Set<BrokerId> lostBrokers) {
+        return lostBrokers.isEmpty() ? this : new AssignmentDecision(from.withoutBrokers(lostBrokers), to.withoutBrokers(lostBrokers));
     }
 
     /** Returns whether the partition's running reassignment follows from this decision, in either direction. */
-    public boolean explains(PartitionState partition) {
-        Set<BrokerId> before = new HashSet<>(from.of(partition.id()).orElse(List.of()));
-        Set<BrokerId> after = new HashSet<>(to.of(partition.id()).orElse(List.of()));
-        Set<BrokerId> wanted = new HashSet<>(partition.replicas().assigned());
-        wanted.removeAll(partition.replicas().removing());
-        Set<BrokerId> strangers = new HashSet<>(partition.replicas().assigned());
-        strangers.removeAll(before);
-        strangers.removeAll(after);
-        return strangers.isEmpty() && (wanted.containsAll(before) || wanted.containsAll(after));
+    public boolean explainsReassignment(PartitionState partition) {
+        Set<BrokerId> before = new HashSet<>(from.findReplicas(partition.id()).orElse(List.of()));
+        Set<BrokerId> after = new HashSet<>(to.findReplicas(partition.id()).orElse(List.of()));
+        Set<BrokerId> runningTarget = new HashSet<>(partition.replicas().assigned());
+        runningTarget.removeAll(partition.replicas().removing());
+        Set<BrokerId> unknownBrokers = new HashSet<>(partition.replicas().assigned());
+        unknownBrokers.removeAll(before);
+        unknownBrokers.removeAll(after);
+        return unknownBrokers.isEmpty() && (runningTarget.containsAll(before) || runningTarget.containsAll(after));
     }
 }

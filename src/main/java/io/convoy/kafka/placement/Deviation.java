@@ -8,11 +8,11 @@ import java.util.Optional;
  * @param percent the deviation as a percentage of the share; rounding to whole replicas does not count
  * @param explanation the cause of the deviation; present only above {@link #TARGET_PERCENT}
  */
-public record Deviation(double percent, Optional<String> why) {
+public record Deviation(double percent, Optional<String> explanation) {
 
-    public static final double AIM_PERCENT = 2;
+    public static final double TARGET_PERCENT = 2;
 
     static Deviation of(double percent, String reason) {
-        return new Deviation(percent, percent > AIM_PERCENT ? Optional.of(reason) : Optional.empty());
+        return new Deviation(percent, percent > TARGET_PERCENT ? Optional.of(reason) : Optional.empty());
     }
 }

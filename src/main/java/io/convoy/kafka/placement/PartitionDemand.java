@@ -16,32 +16,32 @@ import java.util.Set;
  * @param isDecided whether an earlier planning pass has decided the whole target
  */
 public record PartitionDemand(
-        PartitionState state, List<BrokerId> kept, List<BrokerId> replaced, int replicationFactor, boolean settled) {
+        PartitionState state, List<BrokerId> keptBrokers, List<BrokerId> replacedBrokers, int replicationFactor, boolean isDecided) {
 
     public PartitionDemand {
-        kept = List.copyOf(kept);
-        replaced = List.copyOf(replaced);
+        keptBrokers = List.copyOf(keptBrokers);
+        replacedBrokers = List.copyOf(replacedBrokers);
     }
 
     /** Derives the requirements of each partition from its state and from the earlier decision. */
-    public static List<PartitionDemand> of(
-            List<PartitionState> partitions, AssignmentDecision settled, SourceAndDestination sides) {
+    public static List<PartitionDemand> forPartitions(
+            List<PartitionState> partitions, AssignmentDecision decision, SourceAndDestination sides) {
         Set<BrokerId> destinations = sides.destinationIds();
         return partitions.stream()
-                .map(state -> of(state, settled, sides, destinations))
+                .map(state -> forPartition(state, decision, sides, destinations))
                 .toList();
     }
 
-    private static PartitionDemand of(
-            PartitionState state, AssignmentDecision settled, SourceAndDestination sides, Set<BrokerId> destinations) {
-        Optional<List<BrokerId>> before =
-                settled.to().of(state.id()).filter(target -> !isPlacedAnew(state.listed(), target, destinations));
-        return before.filter(destinations::containsAll)
-                .map(target -> settled(state, target))
-                .orElseGet(() -> undecided(
+    private static PartitionDemand forPartition(
+            PartitionState state, AssignmentDecision decision, SourceAndDestination sides, Set<BrokerId> destinations) {
+        Optional<List<BrokerId>> previousTarget =
+                decision.to().findReplicas(state.id()).filter(target -> !wasReassignedExternally(state.reportedReplicas(), target, destinations));
+        return previousTarget.filter(destinations::containsAll)
+                .map(target -> withFixedTarget(state, target))
+                .orElseGet(() -> withOpenTarget(
                         state,
-                        sides.replicationFactor(before.map(List::size)
-                                .orElse(state.listed().present().size())),
+                        sides.targetReplicationFactor(previousTarget.map(List::size)
+                                .orElse(state.reportedReplicas().existing().size())),
                         destinations));
     }
 
@@ -49,7 +49,7 @@ public record PartitionDemand(
      * Returns whether an operator or a tool has given the partition different or additional replicas within the
      * destination. Moving late topics must not undo that.
      */
-    private static boolean isPlacedAnew(Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
+    private static boolean wasReassignedExternally(Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
         List<BrokerId> assigned = replicas.assigned();
         return !replicas.isBeingReassigned()
                 && assigned.size() >= target.size()
@@ -57,48 +57,48 @@ public record PartitionDemand(
                 && destinations.containsAll(assigned);
     }
 
-    private static PartitionDemand settled(PartitionState state, List<BrokerId> target) {
+    private static PartitionDemand withFixedTarget(PartitionState state, List<BrokerId> target) {
         return new PartitionDemand(state, target, List.of(), target.size(), true);
     }
 
-    private static PartitionDemand undecided(PartitionState state, int factor, Set<BrokerId> destinations) {
-        List<BrokerId> present = state.replicas().present();
-        List<BrokerId> kept =
-                present.stream().filter(destinations::contains).limit(factor).toList();
-        List<BrokerId> replaced = present.stream()
+    private static PartitionDemand withOpenTarget(PartitionState state, int factor, Set<BrokerId> destinations) {
+        List<BrokerId> existing = state.replicas().existing();
+        List<BrokerId> keptBrokers =
+                existing.stream().filter(destinations::contains).limit(factor).toList();
+        List<BrokerId> replacedBrokers = existing.stream()
                 .filter(broker -> !destinations.contains(broker))
-                .limit(factor - kept.size())
+                .limit(factor - keptBrokers.size())
                 .toList();
-        return new PartitionDemand(state, kept, replaced, factor, false);
+        return new PartitionDemand(state, keptBrokers, replacedBrokers, factor, false);
     }
 
     /** Returns the number of replicas for which a broker must still be chosen. */
-    int open() {
-        return replicationFactor - kept.size();
+    int unassignedCount() {
+        return replicationFactor - keptBrokers.size();
     }
 
     /** Returns whether the partition had replicas in the destination before anything was planned. */
-    boolean wasThere() {
-        return !settled && !kept.isEmpty();
+    boolean wasAlreadyInDestination() {
+        return !isDecided && !keptBrokers.isEmpty();
     }
 
     /**
      * Returns the kept brokers that are in sync and can therefore lead without a copy from the source. If there are
      * none, any broker of the target may be the first leader.
      */
-    List<BrokerId> ableToLead() {
-        return kept.stream().filter(state.replicas().inSync()::contains).toList();
+    List<BrokerId> eligibleLeaders() {
+        return keptBrokers.stream().filter(state.replicas().inSync()::contains).toList();
     }
 
     /** Returns the kept brokers that are not in sync yet. */
-    List<BrokerId> lagging() {
-        return kept.stream()
+    List<BrokerId> laggingBrokers() {
+        return keptBrokers.stream()
                 .filter(broker -> !state.replicas().inSync().contains(broker))
                 .toList();
     }
 
     /** Returns whether the current leader is certain to be in the target. */
     boolean keepsItsLeader() {
-        return state.replicas().leader().filter(kept::contains).isPresent();
+        return state.replicas().leader().filter(keptBrokers::contains).isPresent();
     }
 }

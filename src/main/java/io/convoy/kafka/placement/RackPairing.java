@@ -15,29 +15,29 @@ import java.util.Optional;
 final class RackPairing {
 
     private final Map<BrokerId, Broker> brokers;
-    private final Map<String, Integer> pairs = new HashMap<>();
+    private final Map<String, Integer> destinationBySourceRack = new HashMap<>();
 
-    RackPairing(SourceAndDestination sides, Roster roster) {
-        brokers = sides.all();
-        List<String> sources = sides.sources().stream()
+    RackPairing(SourceAndDestination sides, BrokerIndex brokerIndex) {
+        brokers = sides.brokersById();
+        List<String> sourceRacks = sides.sources().stream()
                 .flatMap(broker -> broker.rack().stream())
                 .distinct()
                 .sorted()
                 .toList();
-        sources.stream()
-                .filter(roster.racks()::contains)
-                .forEach(rack -> pairs.put(rack, roster.racks().indexOf(rack)));
-        Iterator<String> free =
-                roster.racks().stream().filter(rack -> !sources.contains(rack)).iterator();
-        sources.stream()
-                .filter(rack -> !pairs.containsKey(rack) && free.hasNext())
-                .forEach(rack -> pairs.put(rack, roster.racks().indexOf(free.next())));
+        sourceRacks.stream()
+                .filter(brokerIndex.racks()::contains)
+                .forEach(rack -> destinationBySourceRack.put(rack, brokerIndex.racks().indexOf(rack)));
+        Iterator<String> unpairedRacks =
+                brokerIndex.racks().stream().filter(rack -> !sourceRacks.contains(rack)).iterator();
+        sourceRacks.stream()
+                .filter(rack -> !destinationBySourceRack.containsKey(rack) && unpairedRacks.hasNext())
+                .forEach(rack -> destinationBySourceRack.put(rack, brokerIndex.racks().indexOf(unpairedRacks.next())));
     }
 
     /** Returns the index of the destination rack that is paired with this source broker's rack. */
-    Optional<Integer> of(BrokerId source) {
+    Optional<Integer> findPairedRack(BrokerId source) {
         return Optional.ofNullable(brokers.get(source))
                 .flatMap(Broker::rack)
-                .flatMap(rack -> Optional.ofNullable(pairs.get(rack)));
+                .flatMap(rack -> Optional.ofNullable(destinationBySourceRack.get(rack)));
     }
 }

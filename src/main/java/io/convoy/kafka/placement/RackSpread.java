@@ -4,31 +4,31 @@ package io.convoy.kafka.placement;
  * Computes the minimum and maximum number of a partition's replicas in each rack, if they are spread as widely as the
  * racks allow.
  */
-record RackSpread(Roster roster, int replicationFactor) {
+record RackSpread(BrokerIndex brokerIndex, int replicationFactor) {
 
-    int least(int rack) {
-        return Math.min(roster.members(rack).size(), level());
+    int minReplicas(int rack) {
+        return Math.min(brokerIndex.brokersInRack(rack).size(), replicasPerRack());
     }
 
-    int most(int rack) {
-        return seats(level()) == replicationFactor
-                ? least(rack)
-                : Math.min(roster.members(rack).size(), level() + 1);
+    int maxReplicas(int rack) {
+        return countSlots(replicasPerRack()) == replicationFactor
+                ? minReplicas(rack)
+                : Math.min(brokerIndex.brokersInRack(rack).size(), replicasPerRack() + 1);
     }
 
-    private int level() {
+    private int replicasPerRack() {
         int level = 0;
-        while (level < replicationFactor && seats(level + 1) <= replicationFactor) {
+        while (level < replicationFactor && countSlots(level + 1) <= replicationFactor) {
             level++;
         }
         return level;
     }
 
-    private int seats(int level) {
-        int seats = 0;
-        for (int rack = 0; rack < roster.racks().size(); rack++) {
-            seats += Math.min(level, roster.members(rack).size());
+    private int countSlots(int level) {
+        int slots = 0;
+        for (int rack = 0; rack < brokerIndex.racks().size(); rack++) {
+            slots += Math.min(level, brokerIndex.brokersInRack(rack).size());
         }
-        return seats;
+        return slots;
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *     true in a rollback, which restores an earlier state
  */
 public record SourceAndDestination(
-        List<Broker> sources, List<Broker> destinations, Set<BrokerId> lost, boolean fewerReplicas) {
+        List<Broker> sources, List<Broker> destinations, Set<BrokerId> lostBrokers, boolean isRelaxed) {
 
     /** Creates both groups without lost brokers and without relaxed requirements. */
     public SourceAndDestination(List<Broker> sources, List<Broker> destinations) {
@@ -30,13 +30,13 @@ public record SourceAndDestination(
     public SourceAndDestination {
         sources = List.copyOf(sources);
         destinations = List.copyOf(destinations);
-        lost = Set.copyOf(lost);
+        lostBrokers = Set.copyOf(lostBrokers);
         if (destinations.isEmpty()) {
             throw new IllegalArgumentException("There is no broker to move to");
         }
-        Set<BrokerId> seen = new HashSet<>();
+        Set<BrokerId> seenIds = new HashSet<>();
         Stream.concat(sources.stream(), destinations.stream()).forEach(broker -> {
-            if (!seen.add(broker.id())) {
+            if (!seenIds.add(broker.id())) {
                 throw new IllegalArgumentException("Broker " + broker.id() + " is named twice");
             }
         });
@@ -44,10 +44,10 @@ public record SourceAndDestination(
 
     /** Returns the groups for a rollback, with sources and destinations swapped. */
     public SourceAndDestination swapped() {
-        return new SourceAndDestination(destinations, sources, lost, fewerReplicas);
+        return new SourceAndDestination(destinations, sources, lostBrokers, isRelaxed);
     }
 
-    public Map<BrokerId, Broker> all() {
+    public Map<BrokerId, Broker> brokersById() {
         return Stream.concat(sources.stream(), destinations.stream())
                 .collect(Collectors.toMap(Broker::id, Function.identity()));
     }
@@ -56,8 +56,8 @@ public record SourceAndDestination(
      * Returns a partition's replication factor in the destination. If the requirements are relaxed, it is capped at the
      * number of brokers.
      */
-    int replicationFactor(int before) {
-        return fewerReplicas ? Math.min(before, destinations.size()) : before;
+    int targetReplicationFactor(int currentFactor) {
+        return isRelaxed ? Math.min(currentFactor, destinations.size()) : currentFactor;
     }
 
     public Set<BrokerId> destinationIds() {

@@ -9,22 +9,22 @@ import java.util.Map;
  */
 final class TopicSpread {
 
-    private final int[][] byPartition;
+    private final int[][] countsByPartition;
 
     /** Creates the counters, all at zero. */
-    TopicSpread(List<PartitionDemand> partitions, int brokers) {
-        Map<String, int[]> byTopic = new HashMap<>();
-        byPartition = partitions.stream()
-                .map(wanted -> byTopic.computeIfAbsent(wanted.state().id().topic(), ignored -> new int[brokers]))
+    TopicSpread(List<PartitionDemand> partitions, int brokerCount) {
+        Map<String, int[]> countsByTopic = new HashMap<>();
+        countsByPartition = partitions.stream()
+                .map(demand -> countsByTopic.computeIfAbsent(demand.state().id().topic(), ignored -> new int[brokerCount]))
                 .toArray(int[][]::new);
     }
 
     /** Returns the broker's count for the topic to which this partition belongs. */
-    int of(int partition, int broker) {
-        return byPartition[partition][broker];
+    int countFor(int partition, int broker) {
+        return countsByPartition[partition][broker];
     }
 
-    void add(int partition, int broker) {
-        byPartition[partition][broker]++;
+    void increment(int partition, int broker) {
+        countsByPartition[partition][broker]++;
     }
 }

@@ -7,13 +7,13 @@ import java.util.function.IntFunction;
 final class TrafficLoad {
 
     /** A broker whose load is within this fraction of the average counts as even. */
-    static final double ALIKE = 0.01;
+    static final double TOLERANCE = 0.01;
 
     /** The smallest {@link #computeGain gain} that justifies a swap. */
-    static final double WORTH_IT = ALIKE * ALIKE / 10;
+    static final double MIN_GAIN = TOLERANCE * TOLERANCE / 10;
 
     private final double[] rates;
-    private final double[] borne;
+    private final double[] loadByBroker;
     private final double average;
 
     /**
@@ -22,41 +22,41 @@ final class TrafficLoad {
      * @param rates the bytes per second of each partition
      * @param brokersOfPartition returns the brokers that carry a partition's traffic
      */
-    TrafficLoad(double[] rates, IntFunction<int[]> bearers, int brokers) {
+    TrafficLoad(double[] rates, IntFunction<int[]> brokersOfPartition, int brokerCount) {
         this.rates = rates;
-        this.borne = new double[brokers];
+        this.loadByBroker = new double[brokerCount];
         for (int partition = 0; partition < rates.length; partition++) {
-            for (int broker : bearers.apply(partition)) {
-                borne[broker] += rates[partition];
+            for (int broker : brokersOfPartition.apply(partition)) {
+                loadByBroker[broker] += rates[partition];
             }
         }
-        this.average = Arrays.stream(borne).sum() / brokers;
+        this.average = Arrays.stream(loadByBroker).sum() / brokerCount;
     }
 
-    double ofBroker(int broker) {
-        return average == 0 ? 1 : borne[broker] / average;
+    double relativeBrokerLoad(int broker) {
+        return average == 0 ? 1 : loadByBroker[broker] / average;
     }
 
-    double ofPartition(int partition) {
+    double relativePartitionLoad(int partition) {
         return average == 0 ? 0 : rates[partition] / average;
     }
 
     boolean isEven(int broker) {
-        return Math.abs(ofBroker(broker) - 1) <= ALIKE;
+        return Math.abs(relativeBrokerLoad(broker) - 1) <= TOLERANCE;
     }
 
     /**
      * Returns half of the reduction in the two brokers' squared relative loads if {@code from} gives one partition to
      * {@code to} and takes another in return.
      */
-    double gain(int from, int to, int given, int taken) {
-        double more = rates[given] - rates[taken];
-        return average == 0 ? 0 : more * (borne[from] - borne[to] - more) / (average * average);
+    double computeGain(int from, int to, int givenPartition, int takenPartition) {
+        double netRate = rates[givenPartition] - rates[takenPartition];
+        return average == 0 ? 0 : netRate * (loadByBroker[from] - loadByBroker[to] - netRate) / (average * average);
     }
 
-    void exchange(int from, int to, int given, int taken) {
-        double more = rates[given] - rates[taken];
-        borne[from] -= more;
-        borne[to] += more;
+    void applySwap(int from, int to, int givenPartition, int takenPartition) {
+        double netRate = rates[givenPartition] - rates[takenPartition];
+        loadByBroker[from] -= netRate;
+        loadByBroker[to] += netRate;
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.clients.ClientSurvey;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.review.PlanCheck;
@@ -25,9 +25,9 @@ final class ClientPlanCheck implements PlanCheck {
     }
 
     @Override
-    public List<Finding> check(Cluster cluster, ChangePlan plan) {
-        return cluster instanceof KafkaCluster && KafkaFacts.haveSeenTheCluster(plan.facts())
-                ? survey.listFindings(cluster, plan.strategy().equals(SharedClusterPlan.STRATEGY))
+    public List<Finding> checkPlan(Cluster cluster, ChangePlan plan) {
+        return cluster instanceof KafkaCluster && KafkaFacts.wasClusterObserved(plan.facts())
+                ? survey.listFindings(cluster, plan.strategy().equals(SharedClusterPlanBuilder.STRATEGY))
                 : List.of();
     }
 }

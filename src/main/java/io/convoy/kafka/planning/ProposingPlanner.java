@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 @Singleton
 final class ProposingPlanner implements Planner {
 
-    private final KafkaSurvey survey;
+    private final PlanningSnapshotReader snapshotReader;
     private final List<SnapshotPlanner> planners;
 
-    ProposingPlanner(KafkaConnections links, SharedClusterPlanner shared) {
-        this.survey = KafkaSurvey.ofTwoClusters(links);
-        this.planners = List.of(shared, TwoClusterPlanner.drainOut(survey), TwoClusterPlanner.mirrorMaker(survey));
+    ProposingPlanner(KafkaConnections connections, SharedClusterPlanner sharedClusterPlanner) {
+        this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections);
+        this.planners = List.of(sharedClusterPlanner, TwoClusterPlanner.forDrainOut(snapshotReader), TwoClusterPlanner.forMirrorMaker(snapshotReader));
     }
 
     @Override
@@ -30,37 +30,37 @@ final class ProposingPlanner implements Planner {
 
     @Override
     public ChangePlan createPlan(String fleet, Cluster cluster) {
-        KafkaSnapshot seen = survey.look(cluster);
-        StrategyChoice choice = seen.choice();
-        SnapshotPlanner planner = chosen(choice);
-        return new StrategyAdvice(choice).proposed(planner.plan(fleet, known(seen, planner)));
+        KafkaPlanningSnapshot snapshot = snapshotReader.readSnapshot(cluster);
+        StrategyChoice choice = snapshot.chooseStrategy();
+        SnapshotPlanner planner = findPlanner(choice);
+        return new StrategyAdvice(choice).explainProposed(planner.planFromSnapshot(fleet, readAgainIfUnobserved(snapshot, planner)));
     }
 
     @Override
     public List<Fact> readFacts(Cluster cluster) {
-        KafkaSnapshot seen = survey.look(cluster);
-        StrategyChoice choice = seen.choice();
-        SnapshotPlanner planner = chosen(choice);
-        return Stream.concat(planner.facts(known(seen, planner)).stream(), Stream.of(new StrategyAdvice(choice).fact()))
+        KafkaPlanningSnapshot snapshot = snapshotReader.readSnapshot(cluster);
+        StrategyChoice choice = snapshot.chooseStrategy();
+        SnapshotPlanner planner = findPlanner(choice);
+        return Stream.concat(planner.extractFacts(readAgainIfUnobserved(snapshot, planner)).stream(), Stream.of(new StrategyAdvice(choice).strategyFact()))
                 .toList();
     }
 
     @Override
     public Optional<List<String>> describeClients(Cluster cluster) {
-        return survey.describeClients(cluster);
+        return snapshotReader.describeClients(cluster);
     }
 
     /**
      * Reads an unreachable source again with the planner's own reader. The shared-cluster planner can still reach a
      * cluster of which only new brokers remain.
      */
-    private static KafkaSnapshot known(KafkaSnapshot seen, SnapshotPlanner planner) {
-        return seen.view().isPresent() ? seen : planner.survey().look(seen.cluster());
+    private static KafkaPlanningSnapshot readAgainIfUnobserved(KafkaPlanningSnapshot snapshot, SnapshotPlanner planner) {
+        return snapshot.view().isPresent() ? snapshot : planner.snapshotReader().readSnapshot(snapshot.cluster());
     }
 
-    private SnapshotPlanner chosen(StrategyChoice choice) {
+    private SnapshotPlanner findPlanner(StrategyChoice choice) {
         return planners.stream()
-                .filter(planner -> planner.strategy().equals(choice.proposed()))
+                .filter(planner -> planner.strategy().equals(choice.proposedStrategy()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -4,7 +4,7 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
 import jakarta.inject.Singleton;
@@ -19,35 +19,35 @@ final class SharedClusterPlanner implements SnapshotPlanner {
 
     private static final Logger LOG = Logger.getLogger(SharedClusterPlanner.class);
 
-    private final KafkaConnections links;
-    private final KafkaSurvey survey;
+    private final KafkaConnections connections;
+    private final PlanningSnapshotReader snapshotReader;
     private final Clock clock;
 
-    SharedClusterPlanner(KafkaConnections links, Clock clock) {
-        this.links = links;
-        this.survey = KafkaSurvey.ofOneCluster(links);
+    SharedClusterPlanner(KafkaConnections connections, Clock clock) {
+        this.connections = connections;
+        this.snapshotReader = PlanningSnapshotReader.forSharedCluster(connections);
         this.clock = clock;
     }
 
     @Override
     public String strategy() {
-        return SharedClusterPlan.STRATEGY;
+        return SharedClusterPlanBuilder.STRATEGY;
     }
 
     @Override
-    public KafkaSurvey survey() {
-        return survey;
+    public PlanningSnapshotReader snapshotReader() {
+        return snapshotReader;
     }
 
     @Override
-    public ChangePlan draft(String fleet, KafkaSnapshot seen) {
-        return SharedClusterPlan.of(
-                fleet, look(seen, move -> move.surveyed(links.to(seen.cluster()), clock.instant())));
+    public ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot) {
+        return SharedClusterPlanBuilder.build(
+                fleet, toMigration(snapshot, migration -> migration.withDetails(connections.getCluster(snapshot.cluster()), clock.instant())));
     }
 
     @Override
-    public List<Fact> facts(KafkaSnapshot seen) {
-        return KafkaFacts.of(look(seen, UnaryOperator.identity()));
+    public List<Fact> extractFacts(KafkaPlanningSnapshot snapshot) {
+        return KafkaFacts.of(toMigration(snapshot, UnaryOperator.identity()));
     }
 
     /**
@@ -55,18 +55,18 @@ final class SharedClusterPlanner implements SnapshotPlanner {
      *
      * @param readDetails reads the additional state that only this strategy's steps need
      */
-    private static SharedClusterMigration look(KafkaSnapshot seen, UnaryOperator<SharedClusterMigration> more) {
-        if (seen.view().isEmpty()) {
-            return SharedClusterMigration.unobserved(seen.cluster(), seen.move().shutOut());
+    private static SharedClusterMigration toMigration(KafkaPlanningSnapshot snapshot, UnaryOperator<SharedClusterMigration> readDetails) {
+        if (snapshot.view().isEmpty()) {
+            return SharedClusterMigration.fromInventory(snapshot.cluster(), snapshot.migration().accessFailure());
         }
         try {
-            return more.apply(SharedClusterMigration.observed(
-                    seen.move().nodes(), seen.view().get(), seen.quorum()));
+            return readDetails.apply(SharedClusterMigration.fromSnapshot(
+                    snapshot.migration().nodes(), snapshot.view().get(), snapshot.quorum()));
         } catch (UnreachableKafkaException e) {
             LOG.infof(
                     "Convoy cannot observe cluster %s and plans it from the inventory alone: %s",
-                    seen.cluster().name(), e.getMessage());
-            return SharedClusterMigration.unobserved(seen.cluster(), e.why());
+                    snapshot.cluster().name(), e.getMessage());
+            return SharedClusterMigration.fromInventory(snapshot.cluster(), e.describeFailure());
         }
     }
 }

@@ -10,30 +10,30 @@ import java.util.Optional;
 /** A planner that builds its plan from a {@link KafkaPlanningSnapshot}. */
 interface SnapshotPlanner extends Planner {
 
-    KafkaSurvey survey();
+    PlanningSnapshotReader snapshotReader();
 
     /** Builds the strategy's own plan, without the findings that all strategies share. */
-    ChangePlan draft(String fleet, KafkaSnapshot seen);
+    ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot);
 
-    default ChangePlan plan(String fleet, KafkaSnapshot seen) {
-        return seen.withMissingRights(seen.withOtherGroups(draft(fleet, seen)));
+    default ChangePlan planFromSnapshot(String fleet, KafkaPlanningSnapshot snapshot) {
+        return snapshot.addMissingPermissionFindings(snapshot.addNonConsumerGroupFindings(draftPlan(fleet, snapshot)));
     }
 
-    List<Fact> facts(KafkaSnapshot seen);
+    List<Fact> extractFacts(KafkaPlanningSnapshot snapshot);
 
     @Override
     default ChangePlan createPlan(String fleet, Cluster cluster) {
-        KafkaSnapshot seen = survey().look(cluster);
-        return seen.advised(plan(fleet, seen));
+        KafkaPlanningSnapshot snapshot = snapshotReader().readSnapshot(cluster);
+        return snapshot.addStrategyAdvice(planFromSnapshot(fleet, snapshot));
     }
 
     @Override
     default List<Fact> readFacts(Cluster cluster) {
-        return facts(survey().glance(cluster));
+        return extractFacts(snapshotReader().readBrokersOnly(cluster));
     }
 
     @Override
     default Optional<List<String>> describeClients(Cluster cluster) {
-        return survey().describeClients(cluster);
+        return snapshotReader().describeClients(cluster);
     }
 }

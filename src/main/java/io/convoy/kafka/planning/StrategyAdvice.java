@@ -1,6 +1,6 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Finding;
@@ -14,13 +14,13 @@ final class StrategyAdvice {
 
     private static final String SUBJECT = "strategy";
 
-    private static final Map<String, String> GIVEN_UP = Map.of(
-            SharedClusterPlan.STRATEGY,
+    private static final Map<String, String> COST_BY_STRATEGY = Map.of(
+            SharedClusterPlanBuilder.STRATEGY,
             "Every partition is copied, both sides must run the same version, and clients need both networks during"
                     + " the move.",
-            DrainOutPlan.STRATEGY,
+            DrainOutPlanBuilder.STRATEGY,
             "The order of records across the switch, the offsets, and all records in the source once they have been read.",
-            MirrorMakerPlan.STRATEGY,
+            MirrorMakerPlanBuilder.STRATEGY,
             "The order of records across the switch, exactly-once processing and whole transactions; consumers get"
                     + " some records twice.");
 
@@ -31,9 +31,9 @@ final class StrategyAdvice {
     }
 
     /** Adds the explanation to a plan whose strategy Convoy proposed. */
-    ChangePlan proposed(ChangePlan plan) {
+    ChangePlan explainProposed(ChangePlan plan) {
         List<Finding> findings = new ArrayList<>();
-        choice.unsolved()
+        choice.blockingReason()
                 .ifPresent(reason -> findings.add(new Finding(
                         Severity.BLOCKER,
                         SUBJECT,
@@ -42,49 +42,49 @@ final class StrategyAdvice {
         findings.add(new Finding(
                 Severity.NOTE,
                 SUBJECT,
-                "Convoy proposes " + choice.proposed() + ": " + choice.why() + ". The cost: "
-                        + GIVEN_UP.get(choice.proposed()),
+                "Convoy proposes " + choice.proposedStrategy() + ": " + choice.rationale() + ". The cost: "
+                        + COST_BY_STRATEGY.get(choice.proposedStrategy()),
                 "To use another one, set target.strategy."));
-        choice.against().keySet().stream()
+        choice.drawbacks().keySet().stream()
                 .sorted()
-                .filter(other -> !other.equals(choice.proposed()))
-                .forEach(other -> findings.add(whyNot(other)));
+                .filter(alternative -> !alternative.equals(choice.proposedStrategy()))
+                .forEach(alternative -> findings.add(explainAlternative(alternative)));
         List<Fact> facts = new ArrayList<>(plan.facts());
-        facts.add(fact());
-        return with(plan, plan.summary() + " Proposed by Convoy: " + choice.why() + ".", findings, facts);
+        facts.add(strategyFact());
+        return copyPlanWith(plan, plan.summary() + " Proposed by Convoy: " + choice.rationale() + ".", findings, facts);
     }
 
     /** Adds the explanation to a plan whose strategy the inventory names. */
-    ChangePlan demanded(ChangePlan plan) {
-        List<String> against = choice.against(plan.strategy());
+    ChangePlan explainExplicit(ChangePlan plan) {
+        List<String> drawbacks = choice.drawbacksOf(plan.strategy());
         Finding finding = new Finding(
-                against.isEmpty() ? Severity.NOTE : Severity.WARNING,
+                drawbacks.isEmpty() ? Severity.NOTE : Severity.WARNING,
                 SUBJECT,
-                "The inventory demands " + plan.strategy() + ". The cost: " + GIVEN_UP.get(plan.strategy())
-                        + (against.isEmpty() ? "" : " Reasons against it: " + String.join("; ", against) + "."),
-                choice.proposed().equals(plan.strategy())
+                "The inventory demands " + plan.strategy() + ". The cost: " + COST_BY_STRATEGY.get(plan.strategy())
+                        + (drawbacks.isEmpty() ? "" : " Reasons against it: " + String.join("; ", drawbacks) + "."),
+                choice.proposedStrategy().equals(plan.strategy())
                         ? "Convoy would propose the same."
-                        : "Convoy would propose " + choice.proposed() + ": " + choice.why() + ".");
-        return with(plan, plan.summary(), List.of(finding), plan.facts());
+                        : "Convoy would propose " + choice.proposedStrategy() + ": " + choice.rationale() + ".");
+        return copyPlanWith(plan, plan.summary(), List.of(finding), plan.facts());
     }
 
     /** Returns the binding fact that makes a plan stale when Convoy would propose a different strategy. */
-    Fact fact() {
-        return new Fact("strategy", choice.proposed(), Fact.Weight.BINDING);
+    Fact strategyFact() {
+        return new Fact("strategy", choice.proposedStrategy(), Fact.Weight.BINDING);
     }
 
-    private Finding whyNot(String other) {
-        List<String> against = choice.against(other);
+    private Finding explainAlternative(String alternative) {
+        List<String> drawbacks = choice.drawbacksOf(alternative);
         return new Finding(
                 Severity.NOTE,
                 SUBJECT,
-                "Not " + other + ": "
-                        + (against.isEmpty() ? "it would work too, but costs more" : String.join("; ", against)) + ".",
-                "The cost would be: " + GIVEN_UP.get(other));
+                "Not " + alternative + ": "
+                        + (drawbacks.isEmpty() ? "it would work too, but costs more" : String.join("; ", drawbacks)) + ".",
+                "The cost would be: " + COST_BY_STRATEGY.get(alternative));
     }
 
-    private static ChangePlan with(ChangePlan plan, String summary, List<Finding> first, List<Fact> facts) {
-        List<Finding> findings = new ArrayList<>(first);
+    private static ChangePlan copyPlanWith(ChangePlan plan, String summary, List<Finding> leadingFindings, List<Fact> facts) {
+        List<Finding> findings = new ArrayList<>(leadingFindings);
         findings.addAll(plan.findings());
         return new ChangePlan(
                 plan.fleet(), plan.cluster(), plan.strategy(), summary, findings, facts, plan.steps(), plan.overview());

@@ -1,10 +1,10 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.sharedcluster.Circumstances;
-import io.convoy.kafka.sharedcluster.Circumstances.Metadata;
-import io.convoy.kafka.sharedcluster.Circumstances.Room;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.sharedcluster.StrategyInputs;
+import io.convoy.kafka.sharedcluster.StrategyInputs.MetadataMode;
+import io.convoy.kafka.sharedcluster.StrategyInputs.ReplicaCapacity;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,70 +29,70 @@ import java.util.Optional;
  * @param drawbacks the reasons against each strategy; an empty list for a strategy that would work
  * @param blockingReason the reason why even the proposed strategy does not meet the requirements; empty if it does
  */
-record StrategyChoice(String proposed, String why, Map<String, List<String>> against, Optional<String> unsolved) {
+record StrategyChoice(String proposedStrategy, String rationale, Map<String, List<String>> drawbacks, Optional<String> blockingReason) {
 
-    static StrategyChoice of(Circumstances seen) {
-        Map<String, List<String>> against = Map.of(
-                SharedClusterPlan.STRATEGY, againstShared(seen),
-                DrainOutPlan.STRATEGY, againstDraining(seen),
-                MirrorMakerPlan.STRATEGY, againstMirroring(seen));
-        if (againstDraining(seen).isEmpty()) {
-            return chosen(
-                    DrainOutPlan.STRATEGY,
+    static StrategyChoice choose(StrategyInputs inputs) {
+        Map<String, List<String>> drawbacks = Map.of(
+                SharedClusterPlanBuilder.STRATEGY, sharedClusterDrawbacks(inputs),
+                DrainOutPlanBuilder.STRATEGY, drainOutDrawbacks(inputs),
+                MirrorMakerPlanBuilder.STRATEGY, mirrorMakerDrawbacks(inputs));
+        if (drainOutDrawbacks(inputs).isEmpty()) {
+            return suitableStrategy(
+                    DrainOutPlanBuilder.STRATEGY,
                     "order may be given up across the switch, consumers can read two clusters, and nothing has to be"
                             + " copied",
-                    against);
+                    drawbacks);
         }
-        if (againstShared(seen).isEmpty()) {
-            return chosen(SharedClusterPlan.STRATEGY, whyShared(seen), against);
+        if (sharedClusterDrawbacks(inputs).isEmpty()) {
+            return suitableStrategy(SharedClusterPlanBuilder.STRATEGY, explainSharedCluster(inputs), drawbacks);
         }
-        if (againstMirroring(seen).isEmpty()) {
-            return chosen(
-                    MirrorMakerPlan.STRATEGY,
+        if (mirrorMakerDrawbacks(inputs).isEmpty()) {
+            return suitableStrategy(
+                    MirrorMakerPlanBuilder.STRATEGY,
                     "order may be given up across the switch, and its records have to be copied to another cluster",
-                    against);
+                    drawbacks);
         }
-        return unsolved(against);
+        return noSuitableStrategy(drawbacks);
     }
 
     /** Returns the reasons against a strategy. */
-    List<String> against(String strategy) {
-        return against.getOrDefault(strategy, List.of());
+    List<String> drawbacksOf(String strategy) {
+        return drawbacks.getOrDefault(strategy, List.of());
     }
 
     /**
      * Proposes the shared cluster when no strategy fits, because it preserves order and its obstacles can usually be
      * removed.
      */
-    private static StrategyChoice unsolved(Map<String, List<String>> against) {
+    private static StrategyChoice noSuitableStrategy(Map<String, List<String>> drawbacks) {
         return new StrategyChoice(
-                SharedClusterPlan.STRATEGY,
+                SharedClusterPlanBuilder.STRATEGY,
                 "only this one keeps the order of records",
-                against,
+                drawbacks,
                 Optional.of("No strategy fits this cluster as it is. Reasons against "
-                        + SharedClusterPlan.STRATEGY + ": "
-                        + String.join("; ", against.get(SharedClusterPlan.STRATEGY)) + ". Reasons against "
-                        + MirrorMakerPlan.STRATEGY + ": "
-                        + String.join("; ", against.get(MirrorMakerPlan.STRATEGY)) + "."));
+                        + SharedClusterPlanBuilder.STRATEGY + ": "
+                        + String.join("; ", drawbacks.get(SharedClusterPlanBuilder.STRATEGY)) + ". Reasons against "
+                        + MirrorMakerPlanBuilder.STRATEGY + ": "
+                        + String.join("; ", drawbacks.get(MirrorMakerPlanBuilder.STRATEGY)) + "."));
     }
 
-    private static StrategyChoice chosen(String strategy, String why, Map<String, List<String>> against) {
-        return new StrategyChoice(strategy, why, against, Optional.empty());
+    private static StrategyChoice suitableStrategy(String strategy, String rationale, Map<String, List<String>> drawbacks) {
+        return new StrategyChoice(strategy, rationale, drawbacks, Optional.empty());
     }
 
-    private static String whyShared(Circumstances seen) {
-        String order = seen.clients().orderMatters().orElse(true)
+    private static String explainSharedCluster(StrategyInputs inputs) {
+        String orderText = inputs.clients().orderMatters().orElse(true)
                 ? "the order of records must be kept"
-                        + (seen.clients().orderMatters().isEmpty() ? " unless the inventory says otherwise" : "")
+                        + (inputs.clients().orderMatters().isEmpty() ? " unless the inventory says otherwise" : "")
                 : "consumers need not read two clusters, and offsets stay as they are";
-        String kept = seen.room().listeners().isEmpty()
+        String listenerText = inputs.capacity().listeners().isEmpty()
                 ? ""
                 : "; new brokers must offer the listeners "
-                        + String.join(", ", seen.room().listeners());
-        return order + "; it stays one cluster all the time" + kept + metadata(seen.metadata());
+                        + String.join(", ", inputs.capacity().listeners());
+        return orderText + "; it stays one cluster all the time" + listenerText + describeMetadataImpact(inputs.metadata());
     }
 
-    private static String metadata(Metadata metadata) {
+    private static String describeMetadataImpact(MetadataMode metadata) {
         return switch (metadata) {
             case QUORUM, ZOOKEEPER -> "";
             case STATIC_QUORUM -> "; its static quorum has to be upgraded to a dynamic one first";
@@ -101,64 +101,64 @@ record StrategyChoice(String proposed, String why, Map<String, List<String>> aga
         };
     }
 
-    private static List<String> againstShared(Circumstances seen) {
-        List<String> against = new ArrayList<>();
-        Room room = seen.room();
-        seen.service().ifPresent(service -> against.add(service.objection()));
-        when(against, !seen.clients().clientsReachBoth().orElse(true), "clients cannot reach brokers on both sides");
-        when(
-                against,
-                room.newBrokers() < room.replicas(),
-                "topics have " + room.replicas() + " replicas, but there are only " + room.newBrokers()
+    private static List<String> sharedClusterDrawbacks(StrategyInputs inputs) {
+        List<String> drawbacks = new ArrayList<>();
+        ReplicaCapacity capacity = inputs.capacity();
+        inputs.service().ifPresent(service -> drawbacks.add(service.describeJoinRestriction()));
+        addIf(drawbacks, !inputs.clients().clientsReachBoth().orElse(true), "clients cannot reach brokers on both sides");
+        addIf(
+                drawbacks,
+                capacity.newBrokers() < capacity.maxReplicationFactor(),
+                "topics have " + capacity.maxReplicationFactor() + " replicas, but there are only " + capacity.newBrokers()
                         + " new brokers");
-        when(
-                against,
-                room.newRacks() < room.spread(),
-                "replicas are spread over " + room.spread() + " racks, but the new brokers are in " + room.newRacks());
-        when(against, room.someWithoutRack(), "some brokers have a rack and others none: set it on all or on none");
-        when(
-                against,
-                seen.metadata() == Metadata.STATIC_QUORUM && seen.version().isBefore(4, 1),
-                "the static quorum of " + seen.version() + " cannot be changed: upgrade to 4.1 or later");
-        when(against, seen.version().isBefore(2, 4), seen.version() + " cannot reassign partitions through its API");
-        return against;
+        addIf(
+                drawbacks,
+                capacity.newRacks() < capacity.requiredRacks(),
+                "replicas are spread over " + capacity.requiredRacks() + " racks, but the new brokers are in " + capacity.newRacks());
+        addIf(drawbacks, capacity.hasMixedRacks(), "some brokers have a rack and others none: set it on all or on none");
+        addIf(
+                drawbacks,
+                inputs.metadata() == MetadataMode.STATIC_QUORUM && inputs.version().isBefore(4, 1),
+                "the static quorum of " + inputs.version() + " cannot be changed: upgrade to 4.1 or later");
+        addIf(drawbacks, inputs.version().isBefore(2, 4), inputs.version() + " cannot reassign partitions through its API");
+        return drawbacks;
     }
 
-    private static List<String> againstDraining(Circumstances seen) {
-        List<String> against = new ArrayList<>(againstTwoClusters(seen));
-        when(
-                against,
-                !seen.clients().consumersReadBoth().orElse(false),
-                seen.clients().consumersReadBoth().isPresent()
+    private static List<String> drainOutDrawbacks(StrategyInputs inputs) {
+        List<String> drawbacks = new ArrayList<>(twoClusterDrawbacks(inputs));
+        addIf(
+                drawbacks,
+                !inputs.clients().consumersReadBoth().orElse(false),
+                inputs.clients().consumersReadBoth().isPresent()
                         ? "consumers cannot read two clusters"
                         : "the inventory does not say that consumers can read two clusters (target.consumersReadBoth)");
-        when(against, !seen.clients().clientsReachBoth().orElse(true), "consumers cannot reach both networks");
-        when(
-                against,
-                !seen.stateful().isEmpty(),
-                "the data of these topics would stay behind: " + Objection.names(seen.stateful()));
-        return against;
+        addIf(drawbacks, !inputs.clients().clientsReachBoth().orElse(true), "consumers cannot reach both networks");
+        addIf(
+                drawbacks,
+                !inputs.statefulTopics().isEmpty(),
+                "the data of these topics would stay behind: " + MigrationBlocker.abbreviateList(inputs.statefulTopics()));
+        return drawbacks;
     }
 
-    private static List<String> againstMirroring(Circumstances seen) {
-        return againstTwoClusters(seen);
+    private static List<String> mirrorMakerDrawbacks(StrategyInputs inputs) {
+        return twoClusterDrawbacks(inputs);
     }
 
-    private static List<String> againstTwoClusters(Circumstances seen) {
-        List<String> against = new ArrayList<>();
-        when(
-                against,
-                seen.clients().orderMatters().orElse(true),
-                seen.clients().orderMatters().isPresent()
+    private static List<String> twoClusterDrawbacks(StrategyInputs inputs) {
+        List<String> drawbacks = new ArrayList<>();
+        addIf(
+                drawbacks,
+                inputs.clients().orderMatters().orElse(true),
+                inputs.clients().orderMatters().isPresent()
                         ? "the order of records must be kept, but it is not kept across the switch"
                         : "the inventory does not say that the order of records may be given up (target.orderMatters)");
-        when(against, seen.version().isBefore(2, 1), "current clients do not support " + seen.version());
-        return against;
+        addIf(drawbacks, inputs.version().isBefore(2, 1), "current clients do not support " + inputs.version());
+        return drawbacks;
     }
 
-    private static void when(List<String> against, boolean speaks, String reason) {
-        if (speaks) {
-            against.add(reason);
+    private static void addIf(List<String> drawbacks, boolean applies, String reason) {
+        if (applies) {
+            drawbacks.add(reason);
         }
     }
 }

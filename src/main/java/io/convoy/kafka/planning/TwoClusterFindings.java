@@ -1,17 +1,17 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.managed.ServiceFindings;
-import io.convoy.kafka.managed.ServiceTraces;
+import io.convoy.kafka.managed.ManagedServiceFindings;
+import io.convoy.kafka.managed.ServiceIndicators;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.TopicShape;
+import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.kafka.sharedcluster.AccessFindings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
-import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
+import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
@@ -22,182 +22,182 @@ import java.util.Set;
 /** Produces the plan findings of a migration in which clients switch to a separate cluster. */
 final class TwoClusterFindings {
 
-    private final TwoClusterMigration move;
+    private final TwoClusterMigration migration;
     private final List<Finding> findings = new ArrayList<>();
 
-    private TwoClusterFindings(TwoClusterMigration move) {
-        this.move = move;
+    private TwoClusterFindings(TwoClusterMigration migration) {
+        this.migration = migration;
     }
 
     /** Returns the findings that apply whether or not records are copied. */
-    static List<Finding> common(TwoClusterMigration move) {
-        TwoClusterFindings findings = new TwoClusterFindings(move);
-        Founding.objection(move)
-                .ifPresent(objection -> findings.add(
-                        Severity.BLOCKER, "target nodes", objection.reason() + ".", objection.remedy() + "."));
-        findings.findings.addAll(AccessFindings.of(move.nodes()));
-        findings.findings.addAll(ServiceFindings.ofLeaving(
-                new ServiceTraces(move.nodes().cluster().labels(), move.seen().map(Seen::view), List.of())));
-        move.seen().ifPresentOrElse(findings::ofSource, findings::ofNothing);
-        return findings.findings;
+    static List<Finding> forAllStrategies(TwoClusterMigration migration) {
+        TwoClusterFindings collector = new TwoClusterFindings(migration);
+        NewClusterConfiguration.findBlocker(migration)
+                .ifPresent(blocker -> collector.addFinding(
+                        Severity.BLOCKER, "target nodes", blocker.reason() + ".", blocker.remedy() + "."));
+        collector.findings.addAll(AccessFindings.of(migration.nodes()));
+        collector.findings.addAll(ManagedServiceFindings.forTwoClusters(
+                new ServiceIndicators(migration.nodes().cluster().labels(), migration.sourceState().map(SourceState::view), List.of())));
+        migration.sourceState().ifPresentOrElse(collector::checkSource, collector::reportUnobservedSource);
+        return collector.findings;
     }
 
     /** Returns the findings about the data that stays behind when no records are copied. */
-    static List<Finding> ofWhatStays(TwoClusterMigration move) {
-        TwoClusterFindings findings = new TwoClusterFindings(move);
-        findings.compacted();
-        findings.streams();
-        move.seen().ifPresent(findings::unclaimed);
-        return findings.findings;
+    static List<Finding> forDrainOut(TwoClusterMigration migration) {
+        TwoClusterFindings collector = new TwoClusterFindings(migration);
+        collector.checkCompactedTopics();
+        collector.checkStreamsTopics();
+        migration.sourceState().ifPresent(collector::checkTopicsWithoutGroup);
+        return collector.findings;
     }
 
-    private void ofNothing() {
-        findings.add(AccessFindings.unseen(move.nodes(), move.shutOut()));
+    private void reportUnobservedSource() {
+        findings.add(AccessFindings.unobservedCluster(migration.nodes(), migration.accessFailure()));
     }
 
-    private void ofSource(Seen seen) {
-        List<PartitionId> offline = seen.view().partitions().stream()
+    private void checkSource(SourceState sourceState) {
+        List<PartitionId> offlinePartitions = sourceState.view().partitions().stream()
                 .filter(partition -> partition.replicas().leader().isEmpty())
                 .map(PartitionState::id)
                 .toList();
-        if (!offline.isEmpty()) {
-            add(
+        if (!offlinePartitions.isEmpty()) {
+            addFinding(
                     Severity.BLOCKER,
                     "partitions",
-                    "Partitions without a leader, which no client can read: " + Objection.names(offline) + ".",
+                    "Partitions without a leader, which no client can read: " + MigrationBlocker.abbreviateList(offlinePartitions) + ".",
                     "Start their brokers again first.");
         }
-        findings.addAll(FoundingFindings.of(move));
-        replicas(seen);
-        staying(seen.view());
-        stateOfTools();
-        add(
+        findings.addAll(NewClusterFindings.of(migration));
+        checkReplication(sourceState);
+        checkUnmigratedTopics(sourceState.view());
+        checkToolStateTopics();
+        addFinding(
                 Severity.NOTE,
                 "security",
                 "ACLs and quotas are copied. Passwords of SCRAM users and delegation tokens are not.",
-                "Set them up in " + move.destination() + " before the consumers move.");
+                "Set them up in " + migration.destination() + " before the consumers move.");
     }
 
-    private void staying(KafkaView view) {
-        List<String> staying = view.partitions().stream()
+    private void checkUnmigratedTopics(KafkaView view) {
+        List<String> unmigratedTopics = view.partitions().stream()
                 .map(partition -> partition.id().topic())
                 .distinct()
-                .filter(InternalTopics::isDoubtful)
+                .filter(InternalTopics::isPossiblyUserTopic)
                 .toList();
-        if (!staying.isEmpty()) {
-            add(
+        if (!unmigratedTopics.isEmpty()) {
+            addFinding(
                     Severity.WARNING,
                     "topics that stay",
                     "These topics are not moved, because their names are those of Kafka's and MirrorMaker's own: "
-                            + Objection.names(staying) + ".",
+                            + MigrationBlocker.abbreviateList(unmigratedTopics) + ".",
                     "If an application uses one of them, have it use a topic with another name first."
                             + " The source is deleted only after an override has named each that holds records as"
                             + " lost.");
         }
     }
 
-    private void stateOfTools() {
-        List<String> tools = move.topics().stream()
-                .filter(TopicShape::isOfTools)
-                .map(TopicShape::name)
+    private void checkToolStateTopics() {
+        List<String> toolTopics = migration.topics().stream()
+                .filter(TopicDefinition::isToolStateTopic)
+                .map(TopicDefinition::name)
                 .toList();
-        if (!tools.isEmpty()) {
-            add(
+        if (!toolTopics.isEmpty()) {
+            addFinding(
                     Severity.WARNING,
                     "Kafka Connect and schemas",
                     "Kafka Connect and schema registries keep their own state in these topics: "
-                            + Objection.names(tools) + ".",
-                    "Stop them with the consumers, and start them in " + move.destination()
+                            + MigrationBlocker.abbreviateList(toolTopics) + ".",
+                    "Stop them with the consumers, and start them in " + migration.destination()
                             + " when the consumers start there.");
         }
     }
 
-    private void replicas(Seen seen) {
-        int brokers = move.nodes().target().size();
-        List<String> fewer = seen.topics().stream()
-                .filter(topic -> topic.replicationFactor() > brokers)
+    private void checkReplication(SourceState sourceState) {
+        int brokerCount = migration.nodes().targetNodes().size();
+        List<String> reducedTopics = sourceState.topics().stream()
+                .filter(topic -> topic.replicationFactor() > brokerCount)
                 .map(topic -> topic.name() + " (" + topic.replicationFactor() + ")")
                 .toList();
-        if (!fewer.isEmpty()) {
-            add(
+        if (!reducedTopics.isEmpty()) {
+            addFinding(
                     Severity.WARNING,
                     "replication",
-                    move.destination() + " has " + Plurals.format(brokers, "broker") + "; topics with more replicas get "
-                            + Plurals.format(brokers, "replica") + ", and min.insync.replicas is at most that number: "
-                            + Objection.names(fewer)
+                    migration.destination() + " has " + Plurals.format(brokerCount, "broker") + "; topics with more replicas get "
+                            + Plurals.format(brokerCount, "replica") + ", and min.insync.replicas is at most that number: "
+                            + MigrationBlocker.abbreviateList(reducedTopics)
                             + ".",
                     "Add brokers to the target if that is too few.");
         }
-        int racks = racks(move.brokers().stream()
+        int targetRackCount = countDistinctRacks(migration.newBrokers().stream()
                 .flatMap(broker -> broker.rack().stream())
                 .toList());
-        int before = racks(seen.view().brokers().stream()
+        int sourceRackCount = countDistinctRacks(sourceState.view().brokers().stream()
                 .flatMap(broker -> broker.rack().stream())
                 .toList());
-        if (racks < before) {
-            add(
+        if (targetRackCount < sourceRackCount) {
+            addFinding(
                     Severity.WARNING,
                     "racks",
-                    "The source is in " + Plurals.format(before, "rack") + " and " + move.destination() + " in " + racks
+                    "The source is in " + Plurals.format(sourceRackCount, "rack") + " and " + migration.destination() + " in " + targetRackCount
                             + ".",
                     "Spread the target nodes over as many racks if the cluster must survive the loss of one.");
         }
     }
 
-    private static int racks(List<String> racks) {
-        Set<String> different = new HashSet<>(racks);
-        return different.size();
+    private static int countDistinctRacks(List<String> racks) {
+        Set<String> distinctRacks = new HashSet<>(racks);
+        return distinctRacks.size();
     }
 
-    private void compacted() {
-        List<String> compacted = move.topics().stream()
-                .filter(TopicShape::isCompacted)
-                .map(TopicShape::name)
+    private void checkCompactedTopics() {
+        List<String> compacted = migration.topics().stream()
+                .filter(TopicDefinition::isCompacted)
+                .map(TopicDefinition::name)
                 .toList();
         if (!compacted.isEmpty()) {
-            add(
+            addFinding(
                     Severity.WARNING,
                     "compacted topics",
                     "These topics are compacted. Their data stays behind and is deleted with the source: "
-                            + Objection.names(compacted) + ".",
-                    "Ask their owners to write the data again in " + move.destination()
+                            + MigrationBlocker.abbreviateList(compacted) + ".",
+                    "Ask their owners to write the data again in " + migration.destination()
                             + ", or use kafka-mirror-maker.");
         }
     }
 
-    private void streams() {
-        List<String> streams = move.topics().stream()
-                .filter(TopicShape::isOfStreams)
-                .map(TopicShape::name)
+    private void checkStreamsTopics() {
+        List<String> streams = migration.topics().stream()
+                .filter(TopicDefinition::isStreamsTopic)
+                .map(TopicDefinition::name)
                 .toList();
         if (!streams.isEmpty()) {
-            add(
+            addFinding(
                     Severity.WARNING,
                     "Kafka Streams",
                     "Kafka Streams applications keep their state in topics of the source and start without state in"
-                            + " the other cluster: " + Objection.names(streams) + ".",
+                            + " the other cluster: " + MigrationBlocker.abbreviateList(streams) + ".",
                     "Ask their owners whether they can start without state.");
         }
     }
 
-    private void unclaimed(Seen seen) {
-        List<String> topics = seen.reading().unclaimed().stream()
+    private void checkTopicsWithoutGroup(SourceState sourceState) {
+        List<String> topics = sourceState.consumption().findPartitionsWithoutGroup().stream()
                 .map(PartitionId::topic)
                 .distinct()
                 .toList();
         if (!topics.isEmpty()) {
-            add(
+            addFinding(
                     Severity.WARNING,
                     "readers",
                     "No consumer group has committed offsets for these topics, so Convoy cannot see who reads them or"
                             + " how far: "
-                            + Objection.names(topics) + ".",
+                            + MigrationBlocker.abbreviateList(topics) + ".",
                     "Ask their owners. The source is deleted only after an override has named each such"
                             + " topic as lost.");
         }
     }
 
-    private void add(Severity severity, String subject, String message, String remedy) {
+    private void addFinding(Severity severity, String subject, String message, String remedy) {
         findings.add(new Finding(severity, subject, message, remedy));
     }
 }

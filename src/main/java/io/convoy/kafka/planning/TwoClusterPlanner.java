@@ -12,24 +12,24 @@ import java.util.function.BiFunction;
  *
  * @param planBuilder builds the strategy's plan from the fleet name and the migration
  */
-record TwoClusterPlanner(KafkaSurvey survey, String strategy, BiFunction<String, TwoClusterMigration, ChangePlan> plan)
+record TwoClusterPlanner(PlanningSnapshotReader snapshotReader, String strategy, BiFunction<String, TwoClusterMigration, ChangePlan> planBuilder)
         implements SnapshotPlanner {
 
-    static TwoClusterPlanner drainOut(KafkaSurvey survey) {
-        return new TwoClusterPlanner(survey, DrainOutPlan.STRATEGY, DrainOutPlan::of);
+    static TwoClusterPlanner forDrainOut(PlanningSnapshotReader snapshotReader) {
+        return new TwoClusterPlanner(snapshotReader, DrainOutPlanBuilder.STRATEGY, DrainOutPlanBuilder::build);
     }
 
-    static TwoClusterPlanner mirrorMaker(KafkaSurvey survey) {
-        return new TwoClusterPlanner(survey, MirrorMakerPlan.STRATEGY, MirrorMakerPlan::of);
-    }
-
-    @Override
-    public ChangePlan draft(String fleet, KafkaSnapshot seen) {
-        return plan.apply(fleet, seen.move());
+    static TwoClusterPlanner forMirrorMaker(PlanningSnapshotReader snapshotReader) {
+        return new TwoClusterPlanner(snapshotReader, MirrorMakerPlanBuilder.STRATEGY, MirrorMakerPlanBuilder::build);
     }
 
     @Override
-    public List<Fact> facts(KafkaSnapshot seen) {
-        return KafkaFacts.of(seen.move());
+    public ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot) {
+        return planBuilder.apply(fleet, snapshot.migration());
+    }
+
+    @Override
+    public List<Fact> extractFacts(KafkaPlanningSnapshot snapshot) {
+        return KafkaFacts.of(snapshot.migration());
     }
 }

@@ -9,21 +9,21 @@ import jakarta.inject.Singleton;
 @Singleton
 final class TwoClusterPlanners {
 
-    private final KafkaSurvey survey;
+    private final PlanningSnapshotReader snapshotReader;
 
-    TwoClusterPlanners(KafkaConnections links) {
-        this.survey = KafkaSurvey.ofTwoClusters(links);
+    TwoClusterPlanners(KafkaConnections connections) {
+        this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections);
     }
 
     @Produces
     @Singleton
-    Planner drainOut() {
-        return TwoClusterPlanner.drainOut(survey);
+    Planner drainOutPlanner() {
+        return TwoClusterPlanner.forDrainOut(snapshotReader);
     }
 
     @Produces
     @Singleton
-    Planner mirrorMaker() {
-        return TwoClusterPlanner.mirrorMaker(survey);
+    Planner mirrorMakerPlanner() {
+        return TwoClusterPlanner.forMirrorMaker(snapshotReader);
     }
 }

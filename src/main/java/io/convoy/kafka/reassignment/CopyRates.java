@@ -6,4 +6,4 @@ package io.convoy.kafka.reassignment;
  * @param crossSiteRate the total rate of all its copies from old to new brokers
  * @param localRate the rate of copies between new brokers
  */
-public record CopyRates(long link, long inside) {}
+public record CopyRates(long crossSiteRate, long localRate) {}

@@ -12,38 +12,38 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The remaining work to bring one partition from its current replicas to its target. */
-record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing crossing) {
+record PartitionTransition(PartitionState current, List<BrokerId> target, CrossSiteCopyMode copyMode) {
 
     PartitionTransition {
         target = List.copyOf(target);
     }
 
     PartitionId id() {
-        return now.id();
+        return current.id();
     }
 
-    BrokerId leader() {
+    BrokerId targetLeader() {
         return target.get(0);
     }
 
     /** Returns the same transition with a newer partition state. */
-    PartitionTransition seen(PartitionState later) {
-        return new PartitionTransition(later, target, crossing);
+    PartitionTransition withState(PartitionState newState) {
+        return new PartitionTransition(newState, target, copyMode);
     }
 
     /**
      * Returns the phase that the partition needs next, whether or not it has started; empty if the partition has
      * reached its target.
      */
-    Optional<ReassignmentOperation.Phase> next() {
-        return remaining().stream().findFirst();
+    Optional<ReassignmentOperation.Phase> nextPhase() {
+        return remainingPhases().stream().findFirst();
     }
 
     /** Returns whether the cluster is already executing the next phase. */
-    boolean isUnderWay() {
-        return !now.waitsForLostBroker()
-                && next().map(phase -> switch (phase) {
-                            case ADD -> replicas().isMovingTo(added());
+    boolean isInProgress() {
+        return !current.waitsForLostBroker()
+                && nextPhase().map(phase -> switch (phase) {
+                            case ADD -> replicas().isMovingTo(replicasAfterAdd());
                             case ELECT -> replicas().isBeingReassigned();
                             case FINISH -> replicas().isMovingTo(target);
                         })
@@ -56,15 +56,15 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
     }
 
     /** Returns the brokers that receive a replica or the leadership in this phase. */
-    List<BrokerId> receivers(ReassignmentOperation.Phase phase) {
+    List<BrokerId> receiversIn(ReassignmentOperation.Phase phase) {
         return switch (phase) {
-            case ADD -> first().stream().filter(missing()::contains).toList();
-            case ELECT -> List.of(leader());
-            case FINISH -> missing();
+            case ADD -> firstReplicas().stream().filter(missingReplicas()::contains).toList();
+            case ELECT -> List.of(targetLeader());
+            case FINISH -> missingReplicas();
         };
     }
 
-    Set<ReassignmentOperation.Phase> remaining() {
+    Set<ReassignmentOperation.Phase> remainingPhases() {
         Set<ReassignmentOperation.Phase> remaining = EnumSet.noneOf(ReassignmentOperation.Phase.class);
         if (needsFinish()) {
             remaining.add(ReassignmentOperation.Phase.FINISH);
@@ -72,7 +72,7 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
                 remaining.add(ReassignmentOperation.Phase.ADD);
             }
         }
-        if (!replicas().isLedBy(leader())) {
+        if (!replicas().isLedBy(targetLeader())) {
             remaining.add(ReassignmentOperation.Phase.ELECT);
         }
         return remaining;
@@ -82,63 +82,63 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
      * Returns the replica list for {@link ReassignmentOperation.Add}: the replicas that copy from the source, future
      * leader first, followed by all existing replicas.
      */
-    List<BrokerId> added() {
-        List<BrokerId> list = new ArrayList<>(first());
-        replicas().present().stream().filter(broker -> !list.contains(broker)).forEach(list::add);
-        return list;
+    List<BrokerId> replicasAfterAdd() {
+        List<BrokerId> brokers = new ArrayList<>(firstReplicas());
+        replicas().existing().stream().filter(broker -> !brokers.contains(broker)).forEach(brokers::add);
+        return brokers;
     }
 
     /** Returns the target's replicas that do not exist yet or are still being added. */
-    List<BrokerId> missing() {
-        List<BrokerId> present = replicas().present();
-        return target.stream().filter(broker -> !present.contains(broker)).toList();
+    List<BrokerId> missingReplicas() {
+        List<BrokerId> existing = replicas().existing();
+        return target.stream().filter(broker -> !existing.contains(broker)).toList();
     }
 
     /** Returns the number of bytes that remain to be copied. */
-    long left() {
-        return now.size().bytes() * missing().size();
+    long remainingBytes() {
+        return current.size().bytes() * missingReplicas().size();
     }
 
     /**
      * Returns the number of replicas that copy from the source. The others copy from the future leader within the
      * destination.
      */
-    int copiesAcross() {
+    int crossSiteCopyCount() {
         if (replicas().leader().map(target::contains).orElse(false)) {
             return 0;
         }
-        return (int) first().stream().filter(missing()::contains).count();
+        return (int) firstReplicas().stream().filter(missingReplicas()::contains).count();
     }
 
     /**
      * Returns whether the target would have enough in-sync replicas at the moment when the other replicas are dropped.
      */
     boolean keepsMinInSync() {
-        Set<BrokerId> inSync = new HashSet<>(missing());
+        Set<BrokerId> inSync = new HashSet<>(missingReplicas());
         target.stream().filter(replicas().inSync()::contains).forEach(inSync::add);
-        return !needsFinish() || inSync.size() >= now.minInSync(target.size());
+        return !needsFinish() || inSync.size() >= current.effectiveMinInSync(target.size());
     }
 
     private boolean needsAdd() {
-        boolean leads =
-                replicas().isLedBy(leader()) || replicas().assigned().get(0).equals(leader());
-        return !leads || !replicas().inSync().containsAll(first());
+        boolean isLeaderInPlace =
+                replicas().isLedBy(targetLeader()) || replicas().assigned().get(0).equals(targetLeader());
+        return !isLeaderInPlace || !replicas().inSync().containsAll(firstReplicas());
     }
 
     private boolean needsFinish() {
-        return now.listsLostBroker()
+        return current.listsLostBroker()
                 || replicas().isBeingReassigned()
                 || !replicas().assigned().equals(target);
     }
 
-    private List<BrokerId> first() {
-        return switch (crossing) {
+    private List<BrokerId> firstReplicas() {
+        return switch (copyMode) {
             case ONCE -> target.subList(0, 1);
             case EVERY_REPLICA -> target;
         };
     }
 
     private Replicas replicas() {
-        return now.replicas();
+        return current.replicas();
     }
 }

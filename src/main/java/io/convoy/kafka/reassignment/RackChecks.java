@@ -3,7 +3,7 @@ package io.convoy.kafka.reassignment;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.placement.PartitionDemand;
 import io.convoy.kafka.placement.SourceAndDestination;
 import java.util.ArrayList;
@@ -19,48 +19,48 @@ import java.util.stream.Collectors;
 record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
 
     RackChecks(SourceAndDestination sides) {
-        this(sides, sides.all());
+        this(sides, sides.brokersById());
     }
 
-    List<Objection> objections(List<PartitionDemand> partitions) {
-        List<Objection> objections = new ArrayList<>(allOrNone());
-        objections.addAll(tooFewBrokers(partitions));
-        if (!sides.fewerReplicas()) {
-            objections.addAll(tooFewRacks(partitions));
+    List<MigrationBlocker> findBlockers(List<PartitionDemand> partitions) {
+        List<MigrationBlocker> blockers = new ArrayList<>(checkRacksOnAllOrNone());
+        blockers.addAll(checkBrokerCount(partitions));
+        if (!sides.isRelaxed()) {
+            blockers.addAll(checkRackCount(partitions));
         }
-        return objections;
+        return blockers;
     }
 
-    private List<Objection> allOrNone() {
-        List<BrokerId> without = brokers.values().stream()
+    private List<MigrationBlocker> checkRacksOnAllOrNone() {
+        List<BrokerId> brokersWithoutRack = brokers.values().stream()
                 .filter(broker -> broker.rack().isEmpty())
                 .map(Broker::id)
                 .sorted()
                 .toList();
-        return without.isEmpty() || without.size() == brokers.size()
+        return brokersWithoutRack.isEmpty() || brokersWithoutRack.size() == brokers.size()
                 ? List.of()
-                : List.of(new Objection(
-                        "Some brokers have a rack and others have none: " + Objection.names(without),
+                : List.of(new MigrationBlocker(
+                        "Some brokers have a rack and others have none: " + MigrationBlocker.abbreviateList(brokersWithoutRack),
                         "Set broker.rack on all brokers or on none; a mixed cluster cannot create topics, and Convoy"
                                 + " cannot place replicas safely in it"));
     }
 
-    private List<Objection> tooFewBrokers(List<PartitionDemand> partitions) {
-        int most = sides.destinations().size();
-        return byTopic(partitions, PartitionDemand::replicationFactor, most)
-                .map(topics -> new Objection(
-                        "The destination has " + Plurals.format(most, "broker") + ", too few for the replication factor of "
+    private List<MigrationBlocker> checkBrokerCount(List<PartitionDemand> partitions) {
+        int available = sides.destinations().size();
+        return describeTopicsAbove(partitions, PartitionDemand::replicationFactor, available)
+                .map(topics -> new MigrationBlocker(
+                        "The destination has " + Plurals.format(available, "broker") + ", too few for the replication factor of "
                                 + topics,
                         "Add brokers to the destination, or lower the replication factor before the move"))
                 .stream()
                 .toList();
     }
 
-    private List<Objection> tooFewRacks(List<PartitionDemand> partitions) {
-        int most = racks(sides.destinations().stream().map(Broker::id).toList());
-        return byTopic(partitions, this::racksBefore, most)
-                .map(topics -> new Objection(
-                        "The destination has " + Plurals.format(most, "rack") + ", and the replicas of these are in more: "
+    private List<MigrationBlocker> checkRackCount(List<PartitionDemand> partitions) {
+        int available = countRacks(sides.destinations().stream().map(Broker::id).toList());
+        return describeTopicsAbove(partitions, this::countCurrentRacks, available)
+                .map(topics -> new MigrationBlocker(
+                        "The destination has " + Plurals.format(available, "rack") + ", and the replicas of these are in more: "
                                 + topics,
                         "Add brokers in further racks to the destination, or lower the replication factor before"))
                 .stream()
@@ -71,24 +71,24 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
      * Describes the topics that have an undecided partition whose requirement exceeds what is available, each with that
      * requirement.
      */
-    private static Optional<String> byTopic(
-            List<PartitionDemand> partitions, ToIntFunction<PartitionDemand> need, int most) {
+    private static Optional<String> describeTopicsAbove(
+            List<PartitionDemand> partitions, ToIntFunction<PartitionDemand> requirement, int available) {
         Map<String, Integer> topics = new TreeMap<>();
         partitions.stream()
-                .filter(wanted -> !wanted.settled() && need.applyAsInt(wanted) > most)
-                .forEach(wanted -> topics.merge(wanted.state().id().topic(), need.applyAsInt(wanted), Math::max));
-        List<String> named = topics.entrySet().stream()
+                .filter(demand -> !demand.isDecided() && requirement.applyAsInt(demand) > available)
+                .forEach(demand -> topics.merge(demand.state().id().topic(), requirement.applyAsInt(demand), Math::max));
+        List<String> descriptions = topics.entrySet().stream()
                 .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
                 .toList();
-        return named.isEmpty() ? Optional.empty() : Optional.of(Objection.names(named));
+        return descriptions.isEmpty() ? Optional.empty() : Optional.of(MigrationBlocker.abbreviateList(descriptions));
     }
 
-    private int racksBefore(PartitionDemand wanted) {
+    private int countCurrentRacks(PartitionDemand demand) {
         return Math.min(
-                wanted.replicationFactor(), racks(wanted.state().replicas().present()));
+                demand.replicationFactor(), countRacks(demand.state().replicas().existing()));
     }
 
-    private int racks(Collection<BrokerId> ids) {
+    private int countRacks(Collection<BrokerId> ids) {
         return ids.stream()
                 .flatMap(id -> Optional.ofNullable(brokers.get(id)).flatMap(Broker::rack).stream())
                 .collect(Collectors.toSet())

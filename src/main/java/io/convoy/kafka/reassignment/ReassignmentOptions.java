@@ -7,9 +7,9 @@ import java.util.Optional;
  *
  * @param priorityTopic the topic whose partitions move before all others
  */
-public record ReassignmentOptions(Crossing crossing, Optional<String> first) {
+public record ReassignmentOptions(CrossSiteCopyMode copyMode, Optional<String> priorityTopic) {
 
-    public static ReassignmentOptions usual(Crossing crossing) {
-        return new ReassignmentOptions(crossing, Optional.empty());
+    public static ReassignmentOptions withoutPriorityTopic(CrossSiteCopyMode copyMode) {
+        return new ReassignmentOptions(copyMode, Optional.empty());
     }
 }

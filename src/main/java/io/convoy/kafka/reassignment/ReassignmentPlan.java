@@ -1,7 +1,7 @@
 package io.convoy.kafka.reassignment;
 
 import io.convoy.kafka.placement.AssignmentDecision;
-import io.convoy.kafka.placement.Balance;
+import io.convoy.kafka.placement.PlacementBalance;
 import java.util.List;
 
 /**
@@ -15,13 +15,13 @@ import java.util.List;
  * @param balance how evenly the target loads the destination
  */
 public record ReassignmentPlan(
-        AssignmentDecision settled, List<PartitionTransition> open, Forecast forecast, Balance balance) {
+        AssignmentDecision decision, List<PartitionTransition> pending, CopyForecast forecast, PlacementBalance balance) {
 
     public ReassignmentPlan {
-        open = List.copyOf(open);
+        pending = List.copyOf(pending);
     }
 
     public boolean isComplete() {
-        return open.isEmpty();
+        return pending.isEmpty();
     }
 }

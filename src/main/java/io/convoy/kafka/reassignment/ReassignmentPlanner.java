@@ -2,12 +2,12 @@ package io.convoy.kafka.reassignment;
 
 import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.PartitionDemand;
-import io.convoy.kafka.placement.Target;
+import io.convoy.kafka.placement.TargetPlacement;
 import io.convoy.kafka.reassignment.ReassignmentResult.Planned;
 import io.convoy.kafka.reassignment.ReassignmentResult.Refused;
 import java.util.ArrayList;
@@ -38,25 +38,25 @@ public final class ReassignmentPlanner {
     private ReassignmentPlanner() {}
 
     public static ReassignmentResult plan(ReassignmentRequest request) {
-        List<PartitionDemand> partitions = PartitionDemand.of(request.partitions(), request.settled(), request.sides());
-        List<Objection> objections = new ArrayList<>(new HealthChecks(request).objections());
-        objections.addAll(new RackChecks(request.sides()).objections(partitions));
-        return objections.isEmpty() ? plan(request, partitions) : new Refused(objections);
+        List<PartitionDemand> partitions = PartitionDemand.forPartitions(request.partitions(), request.decision(), request.sides());
+        List<MigrationBlocker> blockers = new ArrayList<>(new PartitionHealthChecks(request).findBlockers());
+        blockers.addAll(new RackChecks(request.sides()).findBlockers(partitions));
+        return blockers.isEmpty() ? planPlacement(request, partitions) : new Refused(blockers);
     }
 
-    private static ReassignmentResult plan(ReassignmentRequest request, List<PartitionDemand> partitions) {
-        Target target = Target.choose(partitions, request.sides(), request.traffic());
-        List<PartitionTransition> courses = partitions.stream()
-                .map(wanted -> course(wanted, target, request.options()))
+    private static ReassignmentResult planPlacement(ReassignmentRequest request, List<PartitionDemand> partitions) {
+        TargetPlacement target = TargetPlacement.compute(partitions, request.sides(), request.traffic());
+        List<PartitionTransition> transitions = partitions.stream()
+                .map(demand -> toTransition(demand, target, request.options()))
                 .toList();
-        List<Objection> objections = new TargetChecks(request.sides()).objections(target, courses);
-        if (!objections.isEmpty()) {
-            return new Refused(objections);
+        List<MigrationBlocker> blockers = new TargetPlacementChecks(request.sides()).findBlockers(target, transitions);
+        if (!blockers.isEmpty()) {
+            return new Refused(blockers);
         }
         return new Planned(new ReassignmentPlan(
-                new AssignmentDecision(before(request), target.assignment()),
-                open(courses, request.options()),
-                Forecast.of(partitions, courses),
+                new AssignmentDecision(originalAssignment(request), target.assignment()),
+                sortPending(transitions, request.options()),
+                CopyForecast.of(partitions, transitions),
                 target.balance()));
     }
 
@@ -64,32 +64,32 @@ public final class ReassignmentPlanner {
      * Returns the pending partitions with the priority topic first and then by descending size, so that no large
      * partition is left for the end. The scheduler handles internal topics separately.
      */
-    private static List<PartitionTransition> open(List<PartitionTransition> courses, ReassignmentOptions options) {
-        return courses.stream()
-                .filter(course -> course.next().isPresent())
-                .sorted(Comparator.<PartitionTransition, Boolean>comparing(course ->
-                                !options.first().equals(Optional.of(course.id().topic())))
-                        .thenComparing(course -> course.now().size(), Comparator.reverseOrder())
+    private static List<PartitionTransition> sortPending(List<PartitionTransition> transitions, ReassignmentOptions options) {
+        return transitions.stream()
+                .filter(transition -> transition.nextPhase().isPresent())
+                .sorted(Comparator.<PartitionTransition, Boolean>comparing(transition ->
+                                !options.priorityTopic().equals(Optional.of(transition.id().topic())))
+                        .thenComparing(transition -> transition.current().size(), Comparator.reverseOrder())
                         .thenComparing(PartitionTransition::id))
                 .toList();
     }
 
-    private static PartitionTransition course(PartitionDemand wanted, Target target, ReassignmentOptions options) {
-        PartitionState now = wanted.state();
-        return new PartitionTransition(now, target.assignment().of(now.id()).orElseThrow(), options.crossing());
+    private static PartitionTransition toTransition(PartitionDemand demand, TargetPlacement target, ReassignmentOptions options) {
+        PartitionState state = demand.state();
+        return new PartitionTransition(state, target.assignment().findReplicas(state.id()).orElseThrow(), options.copyMode());
     }
 
     /** Returns the replicas that each partition had when it was first planned. */
-    private static Assignment before(ReassignmentRequest request) {
-        Map<PartitionId, List<BrokerId>> before = new TreeMap<>();
+    private static Assignment originalAssignment(ReassignmentRequest request) {
+        Map<PartitionId, List<BrokerId>> original = new TreeMap<>();
         for (PartitionState partition : request.partitions()) {
-            before.put(
+            original.put(
                     partition.id(),
-                    request.settled()
+                    request.decision()
                             .from()
-                            .of(partition.id())
-                            .orElse(partition.listed().present()));
+                            .findReplicas(partition.id())
+                            .orElse(partition.reportedReplicas().existing()));
         }
-        return new Assignment(before);
+        return new Assignment(original);
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 public record ReassignmentRequest(
         List<PartitionState> partitions,
         SourceAndDestination sides,
-        AssignmentDecision settled,
+        AssignmentDecision decision,
         ReassignmentOptions options,
         Traffic traffic) {
 
@@ -35,22 +35,22 @@ public record ReassignmentRequest(
     public ReassignmentRequest(
             List<PartitionState> partitions,
             SourceAndDestination sides,
-            AssignmentDecision settled,
+            AssignmentDecision decision,
             ReassignmentOptions options) {
-        this(partitions, sides, settled, options, Traffic.UNKNOWN);
+        this(partitions, sides, decision, options, Traffic.UNKNOWN);
     }
 
     /** Returns the same request for only these partitions, in their current state. */
-    public ReassignmentRequest of(List<PartitionState> some) {
+    public ReassignmentRequest withPartitions(List<PartitionState> currentPartitions) {
         return new ReassignmentRequest(
-                some.stream().map(partition -> partition.without(sides.lost())).toList(), sides, settled, options);
+                currentPartitions.stream().map(partition -> partition.withoutBrokers(sides.lostBrokers())).toList(), sides, decision, options);
     }
 
     /**
      * Returns the request for a rollback: every decided partition returns to its original brokers, and partitions
      * created later leave the destination too.
      */
-    ReassignmentRequest undo() {
-        return new ReassignmentRequest(partitions, sides.swapped(), settled.reversed(), options);
+    ReassignmentRequest reversed() {
+        return new ReassignmentRequest(partitions, sides.swapped(), decision.reversed(), options);
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.kafka.reassignment;
 
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.util.List;
 import java.util.function.Function;
 
@@ -11,23 +11,23 @@ public sealed interface ReassignmentResult {
     record Planned(ReassignmentPlan plan) implements ReassignmentResult {
 
         @Override
-        public <T> T match(Function<ReassignmentPlan, T> planned, Function<List<Objection>, T> refused) {
-            return planned.apply(plan);
+        public <T> T match(Function<ReassignmentPlan, T> onPlanned, Function<List<MigrationBlocker>, T> onRefused) {
+            return onPlanned.apply(plan);
         }
     }
 
     /** The reassignment is currently impossible, for these reasons. */
-    record Refused(List<Objection> objections) implements ReassignmentResult {
+    record Refused(List<MigrationBlocker> blockers) implements ReassignmentResult {
 
         public Refused {
-            objections = List.copyOf(objections);
+            blockers = List.copyOf(blockers);
         }
 
         @Override
-        public <T> T match(Function<ReassignmentPlan, T> planned, Function<List<Objection>, T> refused) {
-            return refused.apply(objections);
+        public <T> T match(Function<ReassignmentPlan, T> onPlanned, Function<List<MigrationBlocker>, T> onRefused) {
+            return onRefused.apply(blockers);
         }
     }
 
-    <T> T match(Function<ReassignmentPlan, T> planned, Function<List<Objection>, T> refused);
+    <T> T match(Function<ReassignmentPlan, T> onPlanned, Function<List<MigrationBlocker>, T> onRefused);
 }

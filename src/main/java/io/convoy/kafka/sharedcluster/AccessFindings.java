@@ -2,7 +2,7 @@ package io.convoy.kafka.sharedcluster;
 
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KafkaSecurity;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.List;
@@ -18,31 +18,31 @@ public final class AccessFindings {
      *
      * @param accessFailure the reason, if it is known
      */
-    public static Finding unseen(MovingNodes nodes, Optional<String> shutOut) {
+    public static Finding unobservedCluster(MigrationNodes nodes, Optional<String> accessFailure) {
         return new Finding(
                 Severity.BLOCKER,
                 "cluster",
-                shutOut.map(why -> "Convoy could not observe the cluster. " + why + ".")
+                accessFailure.map(reason -> "Convoy could not observe the cluster. " + reason + ".")
                         .orElse("Convoy could not observe the cluster."),
                 "Check that Convoy can reach access.contactPoints, that they use "
-                        + security(nodes).protocol()
+                        + securityOf(nodes).protocol()
                         + " (access.securityProtocol) and that the login is correct. Then plan again.");
     }
 
-    public static List<Finding> of(MovingNodes nodes) {
-        boolean unused = nodes.cluster().access().flatMap(Access::credentials).isPresent()
-                && !security(nodes).protocol().usesSasl();
-        return unused
+    public static List<Finding> of(MigrationNodes nodes) {
+        boolean hasUnusedCredentials = nodes.cluster().access().flatMap(Access::credentials).isPresent()
+                && !securityOf(nodes).protocol().usesSasl();
+        return hasUnusedCredentials
                 ? List.of(new Finding(
                         Severity.WARNING,
                         "access",
-                        "access.credentials name a user, but " + security(nodes).protocol() + " has no login.",
+                        "access.credentials name a user, but " + securityOf(nodes).protocol() + " has no login.",
                         "Set access.securityProtocol to SASL_SSL or SASL_PLAINTEXT and set access.saslMechanism, or"
                                 + " remove the credentials."))
                 : List.of();
     }
 
-    private static KafkaSecurity security(MovingNodes nodes) {
+    private static KafkaSecurity securityOf(MigrationNodes nodes) {
         return nodes.cluster().access().flatMap(Access::security).orElse(KafkaSecurity.NONE);
     }
 }

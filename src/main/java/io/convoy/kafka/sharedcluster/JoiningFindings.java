@@ -1,9 +1,9 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.kafka.config.BrokerTemplate;
-import io.convoy.kafka.config.OrderFindings;
+import io.convoy.kafka.config.BrokerSettingsFindings;
 import io.convoy.kafka.config.VersionChange;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
@@ -15,19 +15,19 @@ import java.util.Optional;
  */
 final class JoiningFindings {
 
-    private static final String VERSION = "target.version";
-    private static final String SETTINGS = "target.settings";
+    private static final String VERSION_SUBJECT = "target.version";
+    private static final String SETTINGS_SUBJECT = "target.settings";
 
     private JoiningFindings() {}
 
-    static List<Finding> of(SharedClusterMigration move) {
-        BrokerTemplate template = BrokerSettings.template(move);
-        List<Finding> findings = new ArrayList<>(OrderFindings.of(template, move.nodes()));
-        ofVersion(move).ifPresent(findings::add);
-        ofInventoryVersion(move).ifPresent(findings::add);
-        findings.addAll(ofListeners(move, template));
-        findings.addAll(ofClusterWideSettings(template));
-        if (move.quorum().isEmpty() && "".equals(move.inherited().settings().get("broker.rack"))) {
+    static List<Finding> of(SharedClusterMigration migration) {
+        BrokerTemplate template = JoiningBrokerSettings.buildTemplate(migration);
+        List<Finding> findings = new ArrayList<>(BrokerSettingsFindings.of(template, migration.nodes()));
+        checkTargetVersion(migration).ifPresent(findings::add);
+        checkInventoryVersion(migration).ifPresent(findings::add);
+        findings.addAll(checkListeners(migration, template));
+        findings.addAll(checkClusterWideSettings(template));
+        if (migration.quorum().isEmpty() && "".equals(migration.sourceConfiguration().settings().get("broker.rack"))) {
             findings.add(new Finding(
                     Severity.BLOCKER,
                     "racks",
@@ -38,12 +38,12 @@ final class JoiningFindings {
         return findings;
     }
 
-    private static Optional<Finding> ofVersion(SharedClusterMigration move) {
-        VersionChange versions = VersionChange.of(move.nodes().cluster());
+    private static Optional<Finding> checkTargetVersion(SharedClusterMigration migration) {
+        VersionChange versions = VersionChange.of(migration.nodes().cluster());
         if (versions.isDowngrade()) {
             return Optional.of(new Finding(
                     Severity.BLOCKER,
-                    VERSION,
+                    VERSION_SUBJECT,
                     "Brokers of Kafka " + versions.target() + " cannot join a cluster of the newer Kafka "
                             + versions.source() + ".",
                     "Choose " + versions.source() + " or later, or remove target.version."));
@@ -51,17 +51,17 @@ final class JoiningFindings {
         if (!versions.isChange()) {
             return Optional.empty();
         }
-        if (move.quorum().isEmpty() && !versions.isTargetBefore(4, 0)) {
+        if (migration.quorum().isEmpty() && !versions.isTargetBefore(4, 0)) {
             return Optional.of(new Finding(
                     Severity.BLOCKER,
-                    VERSION,
+                    VERSION_SUBJECT,
                     "Kafka " + versions.target() + " cannot use ZooKeeper, in which this cluster keeps its metadata.",
                     "Choose 3.9 or earlier, or move to a second cluster with kafka-mirror-maker or kafka-drain-out."));
         }
-        String feature = move.quorum().isEmpty() ? "inter.broker.protocol.version" : "metadata.version";
+        String feature = migration.quorum().isEmpty() ? "inter.broker.protocol.version" : "metadata.version";
         return Optional.of(new Finding(
                 Severity.WARNING,
-                VERSION,
+                VERSION_SUBJECT,
                 "The move is also an upgrade from Kafka " + versions.source() + " to " + versions.target()
                         + ". The cluster keeps its " + feature + ", so that a rollback stays possible.",
                 "Check in Kafka's upgrade notes that your clients work with " + versions.target() + ". Raise " + feature
@@ -72,62 +72,62 @@ final class JoiningFindings {
      * Warns if the inventory's version differs from the running one. Earlier releases of Convoy discovered the pinned
      * protocol version instead of the software version.
      */
-    private static Optional<Finding> ofInventoryVersion(SharedClusterMigration move) {
-        String listed = move.nodes().cluster().version();
-        return move.inherited()
-                .running()
+    private static Optional<Finding> checkInventoryVersion(SharedClusterMigration migration) {
+        String inventoryVersion = migration.nodes().cluster().version();
+        return migration.sourceConfiguration()
+                .runtime()
                 .release()
-                .filter(release -> new VersionChange(listed, release).isChange())
+                .filter(release -> new VersionChange(inventoryVersion, release).isChange())
                 .map(release -> new Finding(
                         Severity.WARNING,
                         "version",
-                        "The brokers run Kafka " + release + ", but the inventory says " + listed + ".",
+                        "The brokers run Kafka " + release + ", but the inventory says " + inventoryVersion + ".",
                         "Correct the cluster's version in the inventory, so that the right release is ordered."));
     }
 
-    private static List<Finding> ofListeners(SharedClusterMigration move, BrokerTemplate template) {
+    private static List<Finding> checkListeners(SharedClusterMigration migration, BrokerTemplate template) {
         List<Finding> findings = new ArrayList<>();
-        BrokerFile old = template.source();
-        BrokerFile ordered = template.broker();
-        old.listeners().forEach((name, protocol) -> {
-            if (!protocol.equals(ordered.listeners().get(name))) {
+        BrokerConfiguration oldBroker = template.source();
+        BrokerConfiguration newBroker = template.brokerConfiguration();
+        oldBroker.listeners().forEach((name, protocol) -> {
+            if (!protocol.equals(newBroker.listeners().get(name))) {
                 findings.add(new Finding(
                         Severity.BLOCKER,
-                        SETTINGS,
+                        SETTINGS_SUBJECT,
                         "The new brokers would lack the listener " + name + " with " + protocol
                                 + ". Its clients could not reach the partitions that have moved.",
                         "Keep every listener of the old brokers, and change listeners after the move."));
             }
         });
-        if (!ordered.interBroker().equals(old.interBroker())) {
+        if (!newBroker.interBrokerListener().equals(oldBroker.interBrokerListener())) {
             findings.add(new Finding(
                     Severity.BLOCKER,
-                    SETTINGS,
-                    "The new brokers would use " + ordered.interBroker() + " between brokers, but the old ones use "
-                            + old.interBroker() + ".",
+                    SETTINGS_SUBJECT,
+                    "The new brokers would use " + newBroker.interBrokerListener() + " between brokers, but the old ones use "
+                            + oldBroker.interBrokerListener() + ".",
                     "Keep the listener between brokers, and change it after the move."));
         }
-        int port = move.nodes().port();
-        if (advertises(old, port) && !advertises(ordered, port)) {
+        int port = migration.nodes().clientPort();
+        if (advertisesPort(oldBroker, port) && !advertisesPort(newBroker, port)) {
             findings.add(new Finding(
                     Severity.BLOCKER,
-                    SETTINGS,
+                    SETTINGS_SUBJECT,
                     "The new brokers would not listen on port " + port + ", on which Convoy reaches the cluster.",
                     "Keep the port of access.contactPoints."));
         }
         return findings;
     }
 
-    private static boolean advertises(BrokerFile file, int port) {
-        return file.advertised().stream().anyMatch(listener -> listener.port() == port);
+    private static boolean advertisesPort(BrokerConfiguration configuration, int port) {
+        return configuration.advertisedListeners().stream().anyMatch(listener -> listener.port() == port);
     }
 
-    private static List<Finding> ofClusterWideSettings(BrokerTemplate template) {
-        return template.overriddenChoices().stream()
+    private static List<Finding> checkClusterWideSettings(BrokerTemplate template) {
+        return template.findOverriddenTargetKeys().stream()
                 .map(
                         key -> new Finding(
                                 Severity.BLOCKER,
-                                SETTINGS,
+                                SETTINGS_SUBJECT,
                                 key
                                         + " would have no effect: a dynamic default of the whole cluster takes precedence over the file.",
                                 "Remove it, and change the default with kafka-configs.sh --entity-type brokers --entity-default."))

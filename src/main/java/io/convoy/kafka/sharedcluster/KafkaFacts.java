@@ -17,58 +17,58 @@ import java.util.stream.Collectors;
  */
 public final class KafkaFacts {
 
-    private static final String BROKER = "broker.";
+    private static final String BROKER_PREFIX = "broker.";
 
     private KafkaFacts() {}
 
-    public static List<Fact> of(SharedClusterMigration move) {
+    public static List<Fact> of(SharedClusterMigration migration) {
         List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("observed", move.observed().isPresent() ? "yes" : "no", Weight.BINDING));
-        for (PlannedNode node : move.nodes().target()) {
+        facts.add(new Fact("observed", migration.observed().isPresent() ? "yes" : "no", Weight.BINDING));
+        for (PlannedNode node : migration.nodes().targetNodes()) {
             facts.add(new Fact(
                     "target." + node.name(), node.rack() + " " + node.address().orElse("anywhere"), Weight.BINDING));
         }
-        move.nodes()
+        migration.nodes()
                 .targetControllers()
                 .forEach(node -> facts.add(new Fact(
                         "target.controller." + node.name(), node.address().orElse("anywhere"), Weight.BINDING)));
-        move.nodes()
+        migration.nodes()
                 .sourceControllers()
                 .forEach(node -> facts.add(
                         new Fact("controller." + node.name(), node.address().orElse("unknown"), Weight.BINDING)));
-        move.throttle()
+        migration.throttle()
                 .ifPresent(rate ->
                         facts.add(new Fact("target.throttle", new ByteSize(rate) + " a second", Weight.BINDING)));
-        move.canaryTopic().ifPresent(topic -> facts.add(new Fact("target.canaryTopic", topic, Weight.BINDING)));
-        move.sources()
+        migration.canaryTopic().ifPresent(topic -> facts.add(new Fact("target.canaryTopic", topic, Weight.BINDING)));
+        migration.sourceBrokers()
                 .forEach(broker -> facts.add(
-                        new Fact(BROKER + broker.id(), broker.node() + " " + rack(broker.rack()), Weight.BINDING)));
-        move.observed().ifPresent(view -> {
+                        new Fact(BROKER_PREFIX + broker.id(), broker.node() + " " + describeRack(broker.rack()), Weight.BINDING)));
+        migration.observed().ifPresent(view -> {
             facts.add(new Fact("cluster.id", view.clusterId(), Weight.BINDING));
-            facts.add(new Fact("metadata", move.quorum().isPresent() ? "kraft" : "zookeeper", Weight.BINDING));
+            facts.add(new Fact("metadata", migration.quorum().isPresent() ? "kraft" : "zookeeper", Weight.BINDING));
         });
-        move.zookeeper().ifPresent(servers -> {
-            facts.add(new Fact("zookeeper.connect", servers.connect(), Weight.BINDING));
-            facts.add(new Fact("zookeeper.version", servers.version(), Weight.BINDING));
+        migration.zookeeper().ifPresent(zooKeeper -> {
+            facts.add(new Fact("zookeeper.connect", zooKeeper.connectString(), Weight.BINDING));
+            facts.add(new Fact("zookeeper.version", zooKeeper.version(), Weight.BINDING));
             facts.add(new Fact(
                     "zookeeper.votes",
-                    servers.promotion().isPossible() ? "handed over" : "not handed over",
+                    zooKeeper.promotion().isPossible() ? "handed over" : "not handed over",
                     Weight.BINDING));
-            servers.seen()
+            zooKeeper.ensemble()
                     .config()
-                    .settings()
+                    .toSettings()
                     .forEach((key, value) -> facts.add(new Fact("zookeeper." + key, value, Weight.BINDING)));
         });
         return facts;
     }
 
     /** Returns whether the plan was made from a running cluster, rather than from the inventory alone. */
-    public static boolean haveSeenTheCluster(List<Fact> facts) {
+    public static boolean wasClusterObserved(List<Fact> facts) {
         return facts.stream()
                 .anyMatch(fact -> fact.name().equals("observed") && fact.value().equals("yes"));
     }
 
-    public static Optional<String> clusterId(List<Fact> facts) {
+    public static Optional<String> findClusterId(List<Fact> facts) {
         return facts.stream()
                 .filter(fact -> fact.name().equals("cluster.id"))
                 .map(Fact::value)
@@ -76,15 +76,15 @@ public final class KafkaFacts {
     }
 
     /** Returns the rack of each old broker that was observed, by broker id. */
-    public static Map<Integer, String> racks(List<Fact> facts) {
+    public static Map<Integer, String> findSourceRacks(List<Fact> facts) {
         return facts.stream()
-                .filter(fact -> fact.name().startsWith(BROKER))
+                .filter(fact -> fact.name().startsWith(BROKER_PREFIX))
                 .collect(Collectors.toMap(
-                        fact -> Integer.valueOf(fact.name().substring(BROKER.length())),
+                        fact -> Integer.valueOf(fact.name().substring(BROKER_PREFIX.length())),
                         fact -> fact.value().split(" ", 2)[1]));
     }
 
-    public static String rack(Optional<String> rack) {
+    public static String describeRack(Optional<String> rack) {
         return rack.orElse("no rack");
     }
 
@@ -92,18 +92,18 @@ public final class KafkaFacts {
      * Returns the facts of a two-cluster migration: the target nodes, the MirrorMaker workers, and the source's cluster
      * id and broker count.
      */
-    public static List<Fact> of(TwoClusterMigration move) {
+    public static List<Fact> of(TwoClusterMigration migration) {
         List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("observed", move.seen().isPresent() ? "yes" : "no", Weight.BINDING));
-        for (PlannedNode node : move.nodes().target()) {
+        facts.add(new Fact("observed", migration.sourceState().isPresent() ? "yes" : "no", Weight.BINDING));
+        for (PlannedNode node : migration.nodes().targetNodes()) {
             facts.add(new Fact(
                     "target." + node.name(), node.rack() + " " + node.address().orElse("anywhere"), Weight.BINDING));
         }
-        move.mirrorWorkers()
+        migration.mirrorWorkers()
                 .ifPresent(workers -> facts.add(new Fact("target.mirrorWorkers", workers.toString(), Weight.BINDING)));
-        move.seen().ifPresent(seen -> {
-            facts.add(new Fact("cluster.id", seen.view().clusterId(), Weight.BINDING));
-            facts.add(new Fact("brokers", String.valueOf(seen.view().brokers().size()), Weight.INFORMATIVE));
+        migration.sourceState().ifPresent(sourceState -> {
+            facts.add(new Fact("cluster.id", sourceState.view().clusterId(), Weight.BINDING));
+            facts.add(new Fact("brokers", String.valueOf(sourceState.view().brokers().size()), Weight.INFORMATIVE));
         });
         return facts;
     }

@@ -3,7 +3,7 @@ package io.convoy.kafka.sharedcluster;
 import io.convoy.base.ByteSize;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.Overview;
 import java.util.Comparator;
 import java.util.Map;
@@ -14,15 +14,15 @@ public final class KafkaOverview {
 
     private KafkaOverview() {}
 
-    public static Overview of(MovingNodes nodes, Optional<KafkaView> seen) {
-        Map<String, ByteSize> free = seen.stream()
+    public static Overview of(MigrationNodes nodes, Optional<KafkaView> state) {
+        Map<String, ByteSize> freeSpace = state.stream()
                 .flatMap(view -> view.brokers().stream())
-                .map(LiveBroker::free)
+                .map(LiveBroker::freeSpace)
                 .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder())
-                .map(least -> Map.of(nodes.source().name(), least))
+                .map(smallest -> Map.of(nodes.source().name(), smallest))
                 .orElse(Map.of());
         return Overview.of(
-                nodes.cluster(), free, seen.map(KafkaView::dataByTopic).orElse(Map.of()));
+                nodes.cluster(), freeSpace, state.map(KafkaView::replicatedSizeByTopic).orElse(Map.of()));
     }
 }

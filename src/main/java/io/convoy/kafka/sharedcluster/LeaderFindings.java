@@ -8,8 +8,8 @@ import java.util.Map;
 /** Produces the plan finding about the controller's automatic preferred-leader elections. */
 final class LeaderFindings {
 
-    private static final String BY_ITSELF = "auto.leader.rebalance.enable";
-    private static final String EVERY = "leader.imbalance.check.interval.seconds";
+    private static final String AUTO_REBALANCE_KEY = "auto.leader.rebalance.enable";
+    private static final String CHECK_INTERVAL_KEY = "leader.imbalance.check.interval.seconds";
 
     private LeaderFindings() {}
 
@@ -17,18 +17,18 @@ final class LeaderFindings {
      * Returns a note unless automatic elections are disabled. The active controller's configuration decides, so a value
      * from another broker, or Kafka's default, is only an estimate.
      */
-    static List<Finding> of(SharedClusterMigration move) {
-        Map<String, String> settings = move.inherited().settings();
-        return settings.isEmpty() || "false".equals(settings.get(BY_ITSELF))
+    static List<Finding> of(SharedClusterMigration migration) {
+        Map<String, String> settings = migration.sourceConfiguration().settings();
+        return settings.isEmpty() || "false".equals(settings.get(AUTO_REBALANCE_KEY))
                 ? List.of()
                 : List.of(new Finding(
                         Severity.NOTE,
                         "leaders",
                         "The active controller elects preferred leaders by itself every "
-                                + settings.getOrDefault(EVERY, "300") + " s, up to 1000 at once (" + BY_ITSELF
+                                + settings.getOrDefault(CHECK_INTERVAL_KEY, "300") + " s, up to 1000 at once (" + AUTO_REBALANCE_KEY
                                 + "). While partitions move, it may elect leaders on new brokers before Convoy does so"
                                 + " one by one, and many producers wait at the same time.",
-                        "To avoid this, set " + BY_ITSELF
+                        "To avoid this, set " + AUTO_REBALANCE_KEY
                                 + "=false on the old controllers and restart them one by one before the move. Kafka cannot"
                                 + " change it while they run. New brokers take the setting over as it is."));
     }

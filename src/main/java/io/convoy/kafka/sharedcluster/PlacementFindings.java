@@ -1,8 +1,8 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.base.ByteSize;
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.placement.Balance;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.placement.PlacementBalance;
 import io.convoy.kafka.reassignment.ReassignmentPreview;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
@@ -16,35 +16,35 @@ final class PlacementFindings {
 
     private PlacementFindings() {}
 
-    static List<Finding> of(SharedClusterMigration move, ReassignmentPreview preview) {
-        List<Finding> findings = new ArrayList<>(ofDown(move));
-        preview.objections()
-                .forEach(objection -> findings.add(
-                        new Finding(Severity.BLOCKER, "partitions", objection.reason(), objection.remedy())));
+    static List<Finding> of(SharedClusterMigration migration, ReassignmentPreview preview) {
+        List<Finding> findings = new ArrayList<>(checkDownBrokers(migration));
+        preview.findBlockers()
+                .forEach(blocker -> findings.add(
+                        new Finding(Severity.BLOCKER, "partitions", blocker.reason(), blocker.remedy())));
         preview.result()
-                .match(plan -> ofRoom(plan.balance()), refused -> List.<Finding>of())
+                .match(plan -> describeDiskUsage(plan.balance()), blockers -> List.<Finding>of())
                 .forEach(findings::add);
-        if (!move.hasRacks()) {
-            findings.add(ofRacks(move));
+        if (!migration.hasRacks()) {
+            findings.add(missingRacksNote(migration));
         }
         return findings;
     }
 
-    private static List<Finding> ofDown(SharedClusterMigration move) {
-        return move.down().isEmpty()
+    private static List<Finding> checkDownBrokers(SharedClusterMigration migration) {
+        return migration.downSourceNodes().isEmpty()
                 ? List.of()
                 : List.of(new Finding(
                         Severity.BLOCKER,
                         "brokers",
-                        "Brokers of " + move.nodes().source().name() + " that are down: "
-                                + Objection.names(move.down().stream()
+                        "Brokers of " + migration.nodes().source().name() + " that are down: "
+                                + MigrationBlocker.abbreviateList(migration.downSourceNodes().stream()
                                         .map(PlannedNode::name)
                                         .toList()),
                         "Start them again. If one is lost for good, give its partitions to other brokers, unregister"
                                 + " it and remove it from the inventory."));
     }
 
-    private static List<Finding> ofRoom(Balance balance) {
+    private static List<Finding> describeDiskUsage(PlacementBalance balance) {
         List<Finding> findings = new ArrayList<>();
         LongSummaryStatistics bytes =
                 balance.loads().stream().mapToLong(load -> load.bytes().bytes()).summaryStatistics();
@@ -53,20 +53,20 @@ final class PlacementFindings {
                 "disks",
                 "With today's data each new broker will hold up to " + new ByteSize(bytes.getMax()) + " of replicas.",
                 "Give them disks with room to grow. Convoy checks their free space before and while partitions move."));
-        balance.partialRacks()
-                .ifPresent(uneven -> findings.add(new Finding(
+        balance.rackImbalance()
+                .ifPresent(imbalance -> findings.add(new Finding(
                         Severity.WARNING,
                         "racks",
-                        uneven + ".",
+                        imbalance + ".",
                         "Put equally many brokers into each rack, or give this one a larger disk.")));
         return findings;
     }
 
-    private static Finding ofRacks(SharedClusterMigration move) {
+    private static Finding missingRacksNote(SharedClusterMigration migration) {
         return new Finding(
                 Severity.NOTE,
                 "racks",
-                "The brokers of " + move.nodes().source().name()
+                "The brokers of " + migration.nodes().source().name()
                         + " have no broker.rack, so the new ones get none either: Kafka does not know which brokers"
                         + " fail together.",
                 "Set broker.rack on every old broker and restart them one by one before the move, if replicas shall be"

@@ -4,15 +4,15 @@ import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.Quorum;
-import io.convoy.kafka.client.RoundTrip;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.client.RoundTripProbe;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.Traffic;
-import io.convoy.kafka.zookeeper.MetadataLook;
-import io.convoy.kafka.zookeeper.MetadataServers;
+import io.convoy.kafka.zookeeper.EnsembleReader;
+import io.convoy.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.plan.model.PlannedNode;
 import java.time.Duration;
@@ -38,84 +38,84 @@ import java.util.stream.Stream;
  * @param roundTrip the round-trip time between old and new brokers, if it could be measured
  */
 public record SharedClusterMigration(
-        MovingNodes nodes,
+        MigrationNodes nodes,
         Optional<KafkaView> observed,
         Optional<Quorum> quorum,
-        Optional<MetadataServers> zookeeper,
-        BrokerFile inherited,
+        Optional<ZooKeeperMigration> zookeeper,
+        BrokerConfiguration sourceConfiguration,
         Traffic traffic,
-        Set<Integer> registered,
-        Optional<String> shutOut,
+        Set<Integer> registeredIds,
+        Optional<String> accessFailure,
         Optional<Duration> roundTrip) {
 
     public SharedClusterMigration {
-        registered = Set.copyOf(registered);
+        registeredIds = Set.copyOf(registeredIds);
     }
 
     public SharedClusterMigration(
-            MovingNodes nodes,
+            MigrationNodes nodes,
             Optional<KafkaView> observed,
             Optional<Quorum> quorum,
-            Optional<MetadataServers> zookeeper,
-            BrokerFile inherited,
+            Optional<ZooKeeperMigration> zookeeper,
+            BrokerConfiguration sourceConfiguration,
             Traffic traffic) {
-        this(nodes, observed, quorum, zookeeper, inherited, traffic, Set.of(), Optional.empty(), Optional.empty());
+        this(nodes, observed, quorum, zookeeper, sourceConfiguration, traffic, Set.of(), Optional.empty(), Optional.empty());
     }
 
     /** Creates a migration for a cluster that could not be read, from the inventory alone. */
-    public static SharedClusterMigration unobserved(Cluster cluster, Optional<String> shutOut) {
+    public static SharedClusterMigration fromInventory(Cluster cluster, Optional<String> accessFailure) {
         return new SharedClusterMigration(
-                MovingNodes.of(cluster),
+                MigrationNodes.of(cluster),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                BrokerFile.UNSEEN,
+                BrokerConfiguration.UNKNOWN,
                 Traffic.UNKNOWN,
                 Set.of(),
-                shutOut,
+                accessFailure,
                 Optional.empty());
     }
 
     /** Creates a migration from the cluster's state, with only as much detail as the plan's facts need. */
-    public static SharedClusterMigration observed(MovingNodes nodes, KafkaView view, Optional<Quorum> quorum) {
+    public static SharedClusterMigration fromSnapshot(MigrationNodes nodes, KafkaView view, Optional<Quorum> quorum) {
         return new SharedClusterMigration(
                 nodes,
                 Optional.of(view),
                 quorum,
-                quorum.isPresent() ? Optional.empty() : MetadataLook.at(nodes.cluster()),
-                BrokerFile.UNSEEN,
+                quorum.isPresent() ? Optional.empty() : EnsembleReader.readMigration(nodes.cluster()),
+                BrokerConfiguration.UNKNOWN,
                 Traffic.UNKNOWN);
     }
 
     /** Returns a copy with the details that the plan's steps need. This reads the write rate of every partition. */
-    public SharedClusterMigration surveyed(LiveCluster live, Instant now) {
-        BrokerFile file = BrokerFile.ofFirst(
-                live.brokerFiles(sourceIds().stream().map(BrokerId::new).toList()));
-        Traffic measured = observed.map(view -> live.traffic(view, now)).orElse(Traffic.UNKNOWN);
+    public SharedClusterMigration withDetails(LiveCluster liveCluster, Instant now) {
+        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(
+                liveCluster.readBrokerFiles(sourceIds().stream().map(BrokerId::new).toList()));
+        Traffic measuredTraffic = observed.map(view -> liveCluster.readTraffic(view, now)).orElse(Traffic.UNKNOWN);
         return new SharedClusterMigration(
                 nodes,
                 observed,
                 quorum,
                 zookeeper,
-                file,
-                measured,
-                live.registered(),
+                configuration,
+                measuredTraffic,
+                liveCluster.readRegisteredBrokerIds(),
                 Optional.empty(),
-                RoundTrip.between(nodes));
+                RoundTripProbe.estimateBetweenSides(nodes));
     }
 
     /** Returns the live old brokers, with the ids that the cluster reports. */
-    List<PlannedBroker> sources() {
+    List<PlannedBroker> sourceBrokers() {
         List<PlannedBroker> brokers = new ArrayList<>();
-        for (PlannedNode node : nodes.sources()) {
-            at(node).ifPresent(live -> brokers.add(new PlannedBroker(live.id().value(), node.name(), live.rack())));
+        for (PlannedNode node : nodes.sourceNodes()) {
+            findBrokerOn(node).ifPresent(liveBroker -> brokers.add(new PlannedBroker(liveBroker.id().value(), node.name(), liveBroker.rack())));
         }
         return brokers;
     }
 
     /** Returns the new brokers, in the inventory's order. */
-    List<PlannedBroker> destinations() {
-        return numbered().stream()
+    List<PlannedBroker> destinationBrokers() {
+        return numberedTargets().stream()
                 .map(node -> new PlannedBroker(
                         node.number().orElseThrow(),
                         node.name(),
@@ -126,34 +126,34 @@ public record SharedClusterMigration(
     /** Returns whether the new brokers get a {@code broker.rack}. Kafka requires racks on all brokers or on none. */
     boolean hasRacks() {
         return observed.isEmpty()
-                || sources().isEmpty()
-                || sources().stream().anyMatch(broker -> broker.rack().isPresent());
+                || sourceBrokers().isEmpty()
+                || sourceBrokers().stream().anyMatch(broker -> broker.rack().isPresent());
     }
 
     /** Returns the inventory's source nodes at whose address no broker is live. */
-    List<PlannedNode> down() {
-        return nodes.sources().stream().filter(node -> at(node).isEmpty()).toList();
+    List<PlannedNode> downSourceNodes() {
+        return nodes.sourceNodes().stream().filter(node -> findBrokerOn(node).isEmpty()).toList();
     }
 
     /** Returns the new broker nodes with their ids, ready to be provisioned. */
-    List<PlannedNode> numbered() {
-        return new Numbering(this).brokers();
+    List<PlannedNode> numberedTargets() {
+        return new NodeIdAssignment(this).brokers();
     }
 
     /** Returns the old nodes with their broker ids. A node that is down has no id. */
     List<PlannedNode> numberedSources() {
-        return nodes.sources().stream()
+        return nodes.sourceNodes().stream()
                 .map(node ->
-                        at(node).map(live -> node.withNumber(live.id().value())).orElse(node))
+                        findBrokerOn(node).map(liveBroker -> node.withNumber(liveBroker.id().value())).orElse(node))
                 .toList();
     }
 
     List<Integer> sourceIds() {
-        return sources().stream().map(PlannedBroker::id).toList();
+        return sourceBrokers().stream().map(PlannedBroker::id).toList();
     }
 
     List<Integer> destinationIds() {
-        return destinations().stream().map(PlannedBroker::id).toList();
+        return destinationBrokers().stream().map(PlannedBroker::id).toList();
     }
 
     /** Returns the bytes per second that each broker may use for copies between source and destination. */
@@ -167,17 +167,17 @@ public record SharedClusterMigration(
     }
 
     /** Describes the live brokers that belong to neither the source nor the destination. */
-    List<String> strangers() {
-        Set<String> known = Stream.concat(nodes.sources().stream(), nodes.target().stream())
+    List<String> unknownBrokers() {
+        Set<String> knownAddresses = Stream.concat(nodes.sourceNodes().stream(), nodes.targetNodes().stream())
                 .flatMap(node -> node.address().stream())
                 .collect(Collectors.toSet());
         return observed.map(KafkaView::brokers).orElse(List.of()).stream()
-                .filter(broker -> !known.contains(broker.host()))
+                .filter(broker -> !knownAddresses.contains(broker.host()))
                 .map(broker -> broker.id() + " at " + broker.host())
                 .toList();
     }
 
-    Optional<LiveBroker> at(PlannedNode node) {
-        return observed.flatMap(view -> node.address().flatMap(view::brokerAt));
+    Optional<LiveBroker> findBrokerOn(PlannedNode node) {
+        return observed.flatMap(view -> node.address().flatMap(view::findBrokerByHost));
     }
 }

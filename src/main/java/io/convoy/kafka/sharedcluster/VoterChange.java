@@ -1,7 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.kafka.client.Quorum;
-import io.convoy.kafka.config.Voters;
+import io.convoy.kafka.config.VoterSelector;
 import io.convoy.plan.model.PlannedNode;
 import java.util.HashSet;
 import java.util.List;
@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The voters of a KRaft quorum before and after a migration. They are either brokers or dedicated controllers. */
-record VoterChange(SharedClusterMigration move, Quorum quorum) {
+record VoterChange(SharedClusterMigration migration, Quorum quorum) {
 
-    static final String JOINS_BY_ITSELF = "controller.quorum.auto.join.enable";
+    static final String AUTO_JOIN_KEY = "controller.quorum.auto.join.enable";
 
     /** Returns the new controllers that are not brokers, with their ids. */
-    List<PlannedNode> apart() {
-        return new Numbering(move).controllers();
+    List<PlannedNode> newDedicatedControllers() {
+        return new NodeIdAssignment(migration).controllers();
     }
 
     /**
@@ -26,31 +26,31 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
      * brokers.
      */
     List<PlannedNode> newVoters() {
-        return Voters.choose(apart().isEmpty() ? move.numbered() : apart(), Voters.MOST);
+        return VoterSelector.selectVoters(newDedicatedControllers().isEmpty() ? migration.numberedTargets() : newDedicatedControllers(), VoterSelector.MAX_VOTERS);
     }
 
-    List<Integer> coming() {
+    List<Integer> newVoterIds() {
         return newVoters().stream().flatMap(node -> node.number().stream()).toList();
     }
 
     /** Returns the ids of all current voters that are not among the new voters. */
-    List<Integer> leaving() {
-        List<Integer> coming = coming();
-        return quorum.voterIds().stream().filter(id -> !coming.contains(id)).toList();
+    List<Integer> oldVoterIds() {
+        List<Integer> newIds = newVoterIds();
+        return quorum.voterIds().stream().filter(id -> !newIds.contains(id)).toList();
     }
 
-    List<Integer> both() {
-        return Stream.concat(leaving().stream(), coming().stream()).toList();
+    List<Integer> allVoterIds() {
+        return Stream.concat(oldVoterIds().stream(), newVoterIds().stream()).toList();
     }
 
     /** Returns the old controllers that are not brokers, with their ids in the quorum. */
-    List<PlannedNode> leavingApart() {
-        return move.nodes().sourceControllers().stream()
-                .map(node -> number(node).map(node::withNumber).orElse(node))
+    List<PlannedNode> oldDedicatedControllers() {
+        return migration.nodes().sourceControllers().stream()
+                .map(node -> findVoterId(node).map(node::withNumber).orElse(node))
                 .toList();
     }
 
-    private Optional<Integer> number(PlannedNode node) {
+    private Optional<Integer> findVoterId(PlannedNode node) {
         return quorum.hosts().entrySet().stream()
                 .filter(voter -> node.address().equals(Optional.of(voter.getValue())))
                 .map(Map.Entry::getKey)
@@ -58,25 +58,25 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
     }
 
     /** Returns whether an old node that was removed from the quorum would rejoin it while it runs. */
-    boolean returnsByItself() {
-        return "true".equals(move.inherited().settings().get(JOINS_BY_ITSELF));
+    boolean isAutoJoinEnabled() {
+        return "true".equals(migration.sourceConfiguration().settings().get(AUTO_JOIN_KEY));
     }
 
     /** Describes the voters that the inventory does not name, each with its host. */
-    List<String> strangers() {
-        Set<String> named = Stream.of(
-                        move.nodes().sources(),
-                        move.nodes().sourceControllers(),
-                        move.nodes().target(),
-                        move.nodes().targetControllers())
+    List<String> unknownVoters() {
+        Set<String> inventoryAddresses = Stream.of(
+                        migration.nodes().sourceNodes(),
+                        migration.nodes().sourceControllers(),
+                        migration.nodes().targetNodes(),
+                        migration.nodes().targetControllers())
                 .flatMap(List::stream)
                 .flatMap(node -> node.address().stream())
                 .collect(Collectors.toSet());
-        Set<Integer> known = new HashSet<>(move.sourceIds());
-        known.addAll(coming());
+        Set<Integer> knownIds = new HashSet<>(migration.sourceIds());
+        knownIds.addAll(newVoterIds());
         return quorum.voterIds().stream()
                 .filter(id ->
-                        !known.contains(id) && !named.contains(quorum.hosts().getOrDefault(id, "")))
+                        !knownIds.contains(id) && !inventoryAddresses.contains(quorum.hosts().getOrDefault(id, "")))
                 .map(id -> id
                         + Optional.ofNullable(quorum.hosts().get(id))
                                 .map(host -> " at " + host)

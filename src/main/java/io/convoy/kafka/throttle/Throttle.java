@@ -26,18 +26,18 @@ import java.util.stream.Stream;
  */
 record Throttle(
         RunId run,
-        long rate,
+        long bytesPerSecond,
         Map<ThrottleSetting, List<String>> entries,
-        Map<ThrottleSetting, Optional<String>> before) {
+        Map<ThrottleSetting, Optional<String>> originalRates) {
 
     private static final String EVERY_REPLICA = "*";
 
     Throttle {
-        TreeMap<ThrottleSetting, List<String>> copy = new TreeMap<>(entries);
-        copy.replaceAll((list, own) -> List.copyOf(own));
+        TreeMap<ThrottleSetting, List<String>> sortedEntries = new TreeMap<>(entries);
+        sortedEntries.replaceAll((listSetting, ownEntries) -> List.copyOf(ownEntries));
         // A sorted map is copied in linear time, without comparing its keys.
-        entries = Collections.unmodifiableSortedMap(copy);
-        before = Collections.unmodifiableMap(new TreeMap<>(before));
+        entries = Collections.unmodifiableSortedMap(sortedEntries);
+        originalRates = Collections.unmodifiableMap(new TreeMap<>(originalRates));
     }
 
     /**
@@ -46,67 +46,67 @@ record Throttle(
      * @param externalSettings the settings that Convoy did not make; a broker that is missing from them is down and is
      *     left unchanged
      */
-    static Throttle of(RunId run, long rate, ThrottleLists lists, ThrottleSettings others) {
+    static Throttle of(RunId run, long bytesPerSecond, ThrottleLists lists, ThrottleSettings externalSettings) {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
-        lists.entries().forEach((list, wanted) -> {
-            List<String> own = own(wanted, others.entries(list));
-            if (!own.isEmpty()) {
-                entries.put(list, own);
+        lists.entriesBySetting().forEach((listSetting, requiredEntries) -> {
+            List<String> ownEntries = excludeExternalEntries(requiredEntries, externalSettings.entriesOf(listSetting));
+            if (!ownEntries.isEmpty()) {
+                entries.put(listSetting, ownEntries);
             }
         });
-        Map<ThrottleSetting, Optional<String>> before = new TreeMap<>();
-        lists.rates().stream().filter(others::knows).forEach(setting -> before.put(setting, others.value(setting)));
-        return new Throttle(run, rate, entries, before);
+        Map<ThrottleSetting, Optional<String>> originalRates = new TreeMap<>();
+        lists.rates().stream().filter(externalSettings::contains).forEach(setting -> originalRates.put(setting, externalSettings.valueOf(setting)));
+        return new Throttle(run, bytesPerSecond, entries, originalRates);
     }
 
-    private static List<String> own(List<String> wanted, List<String> others) {
-        return others.contains(EVERY_REPLICA)
+    private static List<String> excludeExternalEntries(List<String> requiredEntries, List<String> externalEntries) {
+        return externalEntries.contains(EVERY_REPLICA)
                 ? List.of()
-                : wanted.stream().filter(entry -> !others.contains(entry)).toList();
+                : requiredEntries.stream().filter(entry -> !externalEntries.contains(entry)).toList();
     }
 
     /** Returns the given settings as they would be without this throttle. */
-    ThrottleSettings without(ThrottleSettings seen) {
-        Map<ThrottleSetting, Optional<String>> others = new TreeMap<>(seen.values());
+    ThrottleSettings subtractFrom(ThrottleSettings actualSettings) {
+        Map<ThrottleSetting, Optional<String>> externalSettings = new TreeMap<>(actualSettings.values());
         entries.forEach(
-                (list, own) -> others.computeIfPresent(list, (same, value) -> without(own, seen.entries(list))));
-        before.forEach((rate, value) -> others.computeIfPresent(rate, (same, current) -> value));
-        return new ThrottleSettings(others);
+                (listSetting, ownEntries) -> externalSettings.computeIfPresent(listSetting, (ignored, value) -> removeEntries(ownEntries, actualSettings.entriesOf(listSetting))));
+        originalRates.forEach((rateSetting, value) -> externalSettings.computeIfPresent(rateSetting, (ignored, current) -> value));
+        return new ThrottleSettings(externalSettings);
     }
 
-    private static Optional<String> without(List<String> own, List<String> entries) {
-        return ThrottleSettings.list(
-                entries.stream().filter(entry -> !own.contains(entry)).toList());
+    private static Optional<String> removeEntries(List<String> ownEntries, List<String> entries) {
+        return ThrottleSettings.joinEntries(
+                entries.stream().filter(entry -> !ownEntries.contains(entry)).toList());
     }
 
     /** Returns the external settings with this throttle added. */
-    ThrottleSettings with(ThrottleSettings others) {
-        Map<ThrottleSetting, Optional<String>> all = new TreeMap<>(others.values());
-        entries.forEach((list, own) -> all.put(list, with(own, others.entries(list))));
-        before.keySet().forEach(setting -> all.put(setting, Optional.of(Long.toString(rate))));
-        return new ThrottleSettings(all);
+    ThrottleSettings applyTo(ThrottleSettings externalSettings) {
+        Map<ThrottleSetting, Optional<String>> merged = new TreeMap<>(externalSettings.values());
+        entries.forEach((listSetting, ownEntries) -> merged.put(listSetting, addEntries(ownEntries, externalSettings.entriesOf(listSetting))));
+        originalRates.keySet().forEach(setting -> merged.put(setting, Optional.of(Long.toString(bytesPerSecond))));
+        return new ThrottleSettings(merged);
     }
 
-    private static Optional<String> with(List<String> own, List<String> entries) {
-        Set<String> all = new LinkedHashSet<>(entries);
-        all.addAll(own);
-        return ThrottleSettings.list(all);
+    private static Optional<String> addEntries(List<String> ownEntries, List<String> entries) {
+        Set<String> merged = new LinkedHashSet<>(entries);
+        merged.addAll(ownEntries);
+        return ThrottleSettings.joinEntries(merged);
     }
 
     /**
      * Returns the union of both throttles, at this throttle's rate. It covers everything that may be set while one
      * replaces the other.
      */
-    Throttle and(Throttle other) {
-        Map<ThrottleSetting, List<String>> both = new TreeMap<>(entries);
-        other.entries.forEach((list, theirs) -> both.merge(list, theirs, Throttle::joined));
-        Map<ThrottleSetting, Optional<String>> rates = new TreeMap<>(other.before);
-        rates.putAll(before);
-        return new Throttle(run, rate, both, rates);
+    Throttle merge(Throttle other) {
+        Map<ThrottleSetting, List<String>> mergedEntries = new TreeMap<>(entries);
+        other.entries.forEach((listSetting, otherEntries) -> mergedEntries.merge(listSetting, otherEntries, Throttle::union));
+        Map<ThrottleSetting, Optional<String>> rates = new TreeMap<>(other.originalRates);
+        rates.putAll(originalRates);
+        return new Throttle(run, bytesPerSecond, mergedEntries, rates);
     }
 
-    private static List<String> joined(List<String> one, List<String> other) {
-        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    private static List<String> union(List<String> first, List<String> other) {
+        return Stream.concat(first.stream(), other.stream()).distinct().toList();
     }
 
     /**
@@ -114,58 +114,58 @@ record Throttle(
      * has no entries counts as covered by external entries.
      */
     boolean covers(ThrottleLists lists) {
-        return before.keySet().containsAll(lists.rates())
-                && lists.entries().entrySet().stream()
-                        .allMatch(list -> !entries.containsKey(list.getKey())
-                                || entries.getOrDefault(list.getKey(), List.of())
-                                        .containsAll(list.getValue()));
+        return originalRates.keySet().containsAll(lists.rates())
+                && lists.entriesBySetting().entrySet().stream()
+                        .allMatch(listSetting -> !entries.containsKey(listSetting.getKey())
+                                || entries.getOrDefault(listSetting.getKey(), List.of())
+                                        .containsAll(listSetting.getValue()));
     }
 
     /** Returns the replicas and brokers that this throttle applies to. */
-    ThrottleLists lists() {
+    ThrottleLists toLists() {
         return new ThrottleLists(
-                ofTopics(ThrottleSetting.SENDING), ofTopics(ThrottleSetting.RECEIVING), before.keySet());
+                entriesByTopic(ThrottleSetting.LEADER_REPLICAS), entriesByTopic(ThrottleSetting.FOLLOWER_REPLICAS), originalRates.keySet());
     }
 
-    private Map<String, List<String>> ofTopics(String key) {
+    private Map<String, List<String>> entriesByTopic(String key) {
         Map<String, List<String>> lists = new TreeMap<>();
-        entries.forEach((list, own) -> {
-            if (list.key().equals(key)) {
-                lists.put(list.name(), own);
+        entries.forEach((listSetting, ownEntries) -> {
+            if (listSetting.key().equals(key)) {
+                lists.put(listSetting.name(), ownEntries);
             }
         });
         return lists;
     }
 
     /** Returns the part of this throttle whose settings match the condition. */
-    Throttle where(Predicate<ThrottleSetting> place) {
+    Throttle filter(Predicate<ThrottleSetting> condition) {
         Map<ThrottleSetting, List<String>> lists = new TreeMap<>(entries);
-        lists.keySet().removeIf(place.negate());
-        Map<ThrottleSetting, Optional<String>> rates = new TreeMap<>(before);
-        rates.keySet().removeIf(place.negate());
-        return new Throttle(run, rate, lists, rates);
+        lists.keySet().removeIf(condition.negate());
+        Map<ThrottleSetting, Optional<String>> rates = new TreeMap<>(originalRates);
+        rates.keySet().removeIf(condition.negate());
+        return new Throttle(run, bytesPerSecond, lists, rates);
     }
 
     Set<ThrottleSetting> settings() {
-        Set<ThrottleSetting> all = new TreeSet<>(entries.keySet());
-        all.addAll(before.keySet());
-        return all;
+        Set<ThrottleSetting> merged = new TreeSet<>(entries.keySet());
+        merged.addAll(originalRates.keySet());
+        return merged;
     }
 
-    List<String> brokers() {
-        return before.keySet().stream().map(ThrottleSetting::name).distinct().toList();
+    List<String> brokerIds() {
+        return originalRates.keySet().stream().map(ThrottleSetting::name).distinct().toList();
     }
 
     /** Returns whether the partition is being copied and this throttle lists its leader or one of its new replicas. */
-    boolean isFor(PartitionState partition) {
+    boolean appliesTo(PartitionState partition) {
         Replicas replicas = partition.replicas();
         return !replicas.adding().isEmpty()
-                && (names(partition.id(), ThrottleSetting.SENDING, replicas.leader().stream())
-                        || names(partition.id(), ThrottleSetting.RECEIVING, replicas.adding().stream()));
+                && (hasEntryFor(partition.id(), ThrottleSetting.LEADER_REPLICAS, replicas.leader().stream())
+                        || hasEntryFor(partition.id(), ThrottleSetting.FOLLOWER_REPLICAS, replicas.adding().stream()));
     }
 
-    private boolean names(PartitionId partition, String key, Stream<BrokerId> brokers) {
-        List<String> own = entries.getOrDefault(ThrottleSetting.ofTopic(partition.topic(), key), List.of());
-        return !own.isEmpty() && brokers.anyMatch(broker -> own.contains(partition.partition() + ":" + broker));
+    private boolean hasEntryFor(PartitionId partition, String key, Stream<BrokerId> brokers) {
+        List<String> ownEntries = entries.getOrDefault(ThrottleSetting.ofTopic(partition.topic(), key), List.of());
+        return !ownEntries.isEmpty() && brokers.anyMatch(broker -> ownEntries.contains(partition.partition() + ":" + broker));
     }
 }

@@ -15,13 +15,13 @@ import java.util.function.BooleanSupplier;
 @Singleton
 public class ThrottleLeases implements LeaseKind<Throttle> {
 
-    private final Throttles throttles;
-    private final Throttling throttling;
+    private final ThrottleLedger ledger;
+    private final ThrottleManager throttleManager;
     private final KafkaConnections connections;
 
-    public ThrottleLeases(Throttles throttles, Throttling throttling, KafkaConnections connections) {
-        this.throttles = throttles;
-        this.throttling = throttling;
+    public ThrottleLeases(ThrottleLedger ledger, ThrottleManager throttleManager, KafkaConnections connections) {
+        this.ledger = ledger;
+        this.throttleManager = throttleManager;
         this.connections = connections;
     }
 
@@ -32,13 +32,13 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
 
     @Override
     public List<ClusterName> listClusters() {
-        return throttles.throttled();
+        return ledger.listThrottledClusters();
     }
 
     @Override
     public List<Held<Throttle>> read(ClusterName cluster) {
-        return throttles
-                .on(cluster)
+        return ledger
+                .findThrottle(cluster)
                 .map(throttle -> new Held<>(Optional.of(throttle.run()), "the replication throttle", throttle))
                 .stream()
                 .toList();
@@ -47,30 +47,30 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
     /** Kafka continues a reassignment while the run is idle. */
     @Override
     public boolean isNeededWhileIdle(Cluster cluster) {
-        return throttles
-                .on(cluster.name())
+        return ledger
+                .findThrottle(cluster.name())
                 .filter(throttle -> !ThrottledCopy.of(
-                                throttle, connections.to(cluster).look())
-                        .isOver())
+                                throttle, connections.getCluster(cluster).readState())
+                        .isFinished())
                 .isPresent();
     }
 
     /** Decides again under the lock: the run may have resumed, or another run may have taken the throttle over. */
     @Override
     public Optional<String> restore(Cluster cluster, Throttle throttle, BooleanSupplier isStillAbandoned) {
-        return throttles
-                .alone(cluster.name(), () -> {
-                    LiveCluster live = connections.to(cluster);
-                    ThrottleSite site = new ThrottleSite(cluster.name(), live, live.look());
-                    boolean isTakenOver = throttles
-                            .on(cluster.name())
+        return ledger
+                .tryWithLock(cluster.name(), () -> {
+                    LiveCluster liveCluster = connections.getCluster(cluster);
+                    ThrottleContext throttleContext = new ThrottleContext(cluster.name(), liveCluster, liveCluster.readState());
+                    boolean isTakenOver = ledger
+                            .findThrottle(cluster.name())
                             .filter(now -> !now.run().equals(throttle.run()))
                             .isPresent();
                     if (isTakenOver || !isStillAbandoned.getAsBoolean()) {
                         return Optional.of("a run needs the throttle again");
                     }
-                    ThrottleRemoval removal = throttling.liftAlone(site);
-                    return removal.isDone() && removal.down().isEmpty()
+                    ThrottleRemoval removal = throttleManager.removeThrottleLocked(throttleContext);
+                    return removal.isDone() && removal.downBrokers().isEmpty()
                             ? Optional.<String>empty()
                             : Optional.of(removal.describe());
                 })

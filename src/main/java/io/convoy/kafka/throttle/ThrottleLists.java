@@ -37,39 +37,39 @@ public record ThrottleLists(
      * @param partitions the current state of at least the batch's partitions
      */
     public static ThrottleLists of(Assignment batch, Collection<PartitionState> partitions) {
-        Map<String, TreeSet<Entry>> leaders = new TreeMap<>();
-        Map<String, TreeSet<Entry>> followers = new TreeMap<>();
+        Map<String, TreeSet<ReplicaEntry>> leaders = new TreeMap<>();
+        Map<String, TreeSet<ReplicaEntry>> followers = new TreeMap<>();
         Set<ThrottleSetting> rates = new TreeSet<>();
         for (PartitionState state : partitions) {
-            List<BrokerId> copying = copying(state, batch);
-            if (!copying.isEmpty()) {
+            List<BrokerId> newReplicas = findNewReplicas(state, batch);
+            if (!newReplicas.isEmpty()) {
                 state.replicas().leader().ifPresent(leader -> {
-                    add(leaders, state.id(), leader);
-                    rates.add(ThrottleSetting.ofBroker(leader, ThrottleSetting.SENDING_RATE));
+                    addEntry(leaders, state.id(), leader);
+                    rates.add(ThrottleSetting.ofBroker(leader, ThrottleSetting.LEADER_RATE));
                 });
-                copying.forEach(follower -> {
-                    add(followers, state.id(), follower);
-                    rates.add(ThrottleSetting.ofBroker(follower, ThrottleSetting.RECEIVING_RATE));
+                newReplicas.forEach(follower -> {
+                    addEntry(followers, state.id(), follower);
+                    rates.add(ThrottleSetting.ofBroker(follower, ThrottleSetting.FOLLOWER_RATE));
                 });
             }
         }
-        return new ThrottleLists(written(leaders), written(followers), rates);
+        return new ThrottleLists(formatEntries(leaders), formatEntries(followers), rates);
     }
 
     /** Returns the union of both lists. */
-    ThrottleLists and(ThrottleLists others) {
-        Set<ThrottleSetting> all = new TreeSet<>(rates);
-        all.addAll(others.rates);
-        return new ThrottleLists(joined(leaders, others.leaders), joined(followers, others.followers), all);
+    ThrottleLists merge(ThrottleLists otherLists) {
+        Set<ThrottleSetting> merged = new TreeSet<>(rates);
+        merged.addAll(otherLists.rates);
+        return new ThrottleLists(mergeByTopic(leaders, otherLists.leaders), mergeByTopic(followers, otherLists.followers), merged);
     }
 
-    private static Map<String, List<String>> joined(Map<String, List<String>> one, Map<String, List<String>> other) {
-        Map<String, List<String>> both = new TreeMap<>(one);
+    private static Map<String, List<String>> mergeByTopic(Map<String, List<String>> first, Map<String, List<String>> other) {
+        Map<String, List<String>> merged = new TreeMap<>(first);
         other.forEach((topic, entries) ->
-                both.merge(topic, entries, (mine, theirs) -> Stream.concat(mine.stream(), theirs.stream())
+                merged.merge(topic, entries, (firstEntries, secondEntries) -> Stream.concat(firstEntries.stream(), secondEntries.stream())
                         .distinct()
                         .toList()));
-        return both;
+        return merged;
     }
 
     /** Returns whether no replica is copied. */
@@ -78,45 +78,45 @@ public record ThrottleLists(
     }
 
     /** Returns the list entries by the topic setting to which they belong. */
-    Map<ThrottleSetting, List<String>> entries() {
+    Map<ThrottleSetting, List<String>> entriesBySetting() {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
-        leaders.forEach((topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.SENDING), list));
+        leaders.forEach((topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.LEADER_REPLICAS), list));
         followers.forEach(
-                (topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.RECEIVING), list));
+                (topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.FOLLOWER_REPLICAS), list));
         return entries;
     }
 
     /** Returns all affected topic and broker settings. */
     Set<ThrottleSetting> settings() {
-        Set<ThrottleSetting> all = new TreeSet<>(rates);
-        all.addAll(entries().keySet());
-        return all;
+        Set<ThrottleSetting> merged = new TreeSet<>(rates);
+        merged.addAll(entriesBySetting().keySet());
+        return merged;
     }
 
-    private static List<BrokerId> copying(PartitionState state, Assignment batch) {
-        return batch.of(state.id())
-                .map(wanted -> wanted.stream()
-                        .filter(broker -> !state.replicas().present().contains(broker))
+    private static List<BrokerId> findNewReplicas(PartitionState state, Assignment batch) {
+        return batch.findReplicas(state.id())
+                .map(target -> target.stream()
+                        .filter(broker -> !state.replicas().existing().contains(broker))
                         .toList())
                 .orElse(List.of());
     }
 
-    private static void add(Map<String, TreeSet<Entry>> lists, PartitionId partition, BrokerId broker) {
+    private static void addEntry(Map<String, TreeSet<ReplicaEntry>> lists, PartitionId partition, BrokerId broker) {
         lists.computeIfAbsent(partition.topic(), ignored -> new TreeSet<>())
-                .add(new Entry(partition.partition(), broker));
+                .add(new ReplicaEntry(partition.partition(), broker));
     }
 
-    private static Map<String, List<String>> written(Map<String, TreeSet<Entry>> lists) {
-        Map<String, List<String>> written = new TreeMap<>();
+    private static Map<String, List<String>> formatEntries(Map<String, TreeSet<ReplicaEntry>> lists) {
+        Map<String, List<String>> formatted = new TreeMap<>();
         lists.forEach((topic, entries) ->
-                written.put(topic, entries.stream().map(Entry::toString).toList()));
-        return written;
+                formatted.put(topic, entries.stream().map(ReplicaEntry::toString).toList()));
+        return formatted;
     }
 
-    private record Entry(int partition, BrokerId broker) implements Comparable<Entry> {
+    private record ReplicaEntry(int partition, BrokerId broker) implements Comparable<ReplicaEntry> {
 
         @Override
-        public int compareTo(Entry other) {
+        public int compareTo(ReplicaEntry other) {
             return partition != other.partition
                     ? Integer.compare(partition, other.partition)
                     : broker.compareTo(other.broker);

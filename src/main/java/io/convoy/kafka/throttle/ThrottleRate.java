@@ -15,22 +15,22 @@ package io.convoy.kafka.throttle;
  * @param planned the plan's rate in bytes per second
  * @param current the current rate in bytes per second
  */
-record ThrottleRate(long planned, long now) {
+record ThrottleRate(long planned, long current) {
 
-    private static final long FLOOR_PART = 16;
-    private static final long CEILING_TIMES = 2;
-    private static final long STEP_PART = 4;
-    private static final long WORTH_PART = 10;
+    private static final long MIN_RATE_DIVISOR = 16;
+    private static final long MAX_RATE_FACTOR = 2;
+    private static final long STEP_DIVISOR = 4;
+    private static final long MIN_CHANGE_DIVISOR = 10;
 
     ThrottleRate {
-        if (planned < 1 || now < 1) {
+        if (planned < 1 || current < 1) {
             throw new IllegalArgumentException(
-                    "Nothing is ever copied at " + planned + " or " + now + " bytes a second");
+                    "Nothing is ever copied at " + planned + " or " + current + " bytes a second");
         }
     }
 
     /** The condition of a copy, as observed over one sample interval. */
-    enum Felt {
+    enum CopyCondition {
         OTHERS_LAG,
         COPY_STANDS_STILL,
         ALL_IS_WELL
@@ -41,28 +41,28 @@ record ThrottleRate(long planned, long now) {
      * rate.
      */
     ThrottleRate forNextCopy() {
-        return new ThrottleRate(planned, Math.min(planned, now));
+        return new ThrottleRate(planned, Math.min(planned, current));
     }
 
-    ThrottleRate after(Felt felt) {
-        long wanted =
-                switch (felt) {
-                    case OTHERS_LAG -> Math.min(now, Math.max(floor(), now / 2));
-                    case COPY_STANDS_STILL -> Math.min(Math.max(now, planned * CEILING_TIMES), raised());
-                    case ALL_IS_WELL -> now < planned ? Math.min(planned, raised()) : now;
+    ThrottleRate adaptTo(CopyCondition condition) {
+        long newRate =
+                switch (condition) {
+                    case OTHERS_LAG -> Math.min(current, Math.max(minRate(), current / 2));
+                    case COPY_STANDS_STILL -> Math.min(Math.max(current, planned * MAX_RATE_FACTOR), increasedRate());
+                    case ALL_IS_WELL -> current < planned ? Math.min(planned, increasedRate()) : current;
                 };
-        return new ThrottleRate(planned, isWorthIt(wanted) ? wanted : now);
+        return new ThrottleRate(planned, isSignificantChange(newRate) ? newRate : current);
     }
 
-    private long floor() {
-        return Math.max(1, planned / FLOOR_PART);
+    private long minRate() {
+        return Math.max(1, planned / MIN_RATE_DIVISOR);
     }
 
-    private long raised() {
-        return now + Math.max(1, now / STEP_PART);
+    private long increasedRate() {
+        return current + Math.max(1, current / STEP_DIVISOR);
     }
 
-    private boolean isWorthIt(long wanted) {
-        return Math.abs(wanted - now) * WORTH_PART >= now;
+    private boolean isSignificantChange(long newRate) {
+        return Math.abs(newRate - current) * MIN_CHANGE_DIVISOR >= current;
     }
 }

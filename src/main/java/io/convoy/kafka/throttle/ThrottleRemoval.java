@@ -1,6 +1,6 @@
 package io.convoy.kafka.throttle;
 
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.util.Collection;
 import java.util.List;
 
@@ -11,27 +11,27 @@ import java.util.List;
  * @param downBrokers the brokers that are down and keep their rate setting until they return; it no longer applies to
  *     any replica
  */
-public record ThrottleRemoval(Collection<ThrottleSetting> standing, List<String> down) {
+public record ThrottleRemoval(Collection<ThrottleSetting> remainingSettings, List<String> downBrokers) {
 
-    static final ThrottleRemoval NOTHING = new ThrottleRemoval(List.of(), List.of());
+    static final ThrottleRemoval COMPLETE = new ThrottleRemoval(List.of(), List.of());
 
     public ThrottleRemoval {
-        standing = List.copyOf(standing);
-        down = List.copyOf(down);
+        remainingSettings = List.copyOf(remainingSettings);
+        downBrokers = List.copyOf(downBrokers);
     }
 
     /** Returns whether the throttle no longer slows down any replica. */
     public boolean isDone() {
-        return standing.isEmpty();
+        return remainingSettings.isEmpty();
     }
 
     public String describe() {
         if (!isDone()) {
-            return "the throttle is being removed: " + Objection.names(standing);
+            return "the throttle is being removed: " + MigrationBlocker.abbreviateList(remainingSettings);
         }
-        return down.isEmpty()
+        return downBrokers.isEmpty()
                 ? "no throttle of this move is left"
-                : "no replica is throttled; broker " + Objection.names(down)
+                : "no replica is throttled; broker " + MigrationBlocker.abbreviateList(downBrokers)
                         + " is down; Convoy removes its rate limit when it is back";
     }
 }

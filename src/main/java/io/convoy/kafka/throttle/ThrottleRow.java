@@ -31,16 +31,16 @@ class ThrottleRow {
 
     ThrottleRow(String cluster, Throttle throttle) {
         this.cluster = cluster;
-        write(throttle);
+        updateFrom(throttle);
     }
 
-    final void write(Throttle throttle) {
+    final void updateFrom(Throttle throttle) {
         run = throttle.run().value();
-        bytesPerSecond = throttle.rate();
-        laid = ThrottleText.of(throttle);
+        bytesPerSecond = throttle.bytesPerSecond();
+        laid = ThrottleText.format(throttle);
     }
 
-    Throttle throttle() {
+    Throttle toThrottle() {
         return ThrottleText.parse(new RunId(run), bytesPerSecond, laid);
     }
 }

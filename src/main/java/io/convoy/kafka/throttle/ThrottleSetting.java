@@ -11,16 +11,16 @@ import java.util.Locale;
 record ThrottleSetting(Scope scope, String name, String key) implements Comparable<ThrottleSetting> {
 
     /** The topic key that lists the replicas that are throttled when they send as leaders. */
-    static final String SENDING = "leader.replication.throttled.replicas";
+    static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
 
     /** The topic key that lists the replicas that are throttled when they receive as followers. */
-    static final String RECEIVING = "follower.replication.throttled.replicas";
+    static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
     /** The broker key for the bytes per second that its throttled leaders send. */
-    static final String SENDING_RATE = "leader.replication.throttled.rate";
+    static final String LEADER_RATE = "leader.replication.throttled.rate";
 
     /** The broker key for the bytes per second that its throttled followers receive. */
-    static final String RECEIVING_RATE = "follower.replication.throttled.rate";
+    static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
 
     /** The kinds of resource to which a setting can belong. */
     enum Scope {
@@ -36,14 +36,14 @@ record ThrottleSetting(Scope scope, String name, String key) implements Comparab
         return new ThrottleSetting(Scope.BROKER, broker.toString(), key);
     }
 
-    boolean isOfTopic() {
+    boolean isTopicSetting() {
         return scope == Scope.TOPIC;
     }
 
     @Override
     public int compareTo(ThrottleSetting other) {
-        int byPlace = scope == other.scope ? name.compareTo(other.name) : scope.compareTo(other.scope);
-        return byPlace != 0 ? byPlace : key.compareTo(other.key);
+        int byResource = scope == other.scope ? name.compareTo(other.name) : scope.compareTo(other.scope);
+        return byResource != 0 ? byResource : key.compareTo(other.key);
     }
 
     @Override

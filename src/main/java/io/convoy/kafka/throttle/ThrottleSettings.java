@@ -22,26 +22,26 @@ record ThrottleSettings(Map<ThrottleSetting, Optional<String>> values) {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    Optional<String> value(ThrottleSetting setting) {
+    Optional<String> valueOf(ThrottleSetting setting) {
         return values.getOrDefault(setting, Optional.empty());
     }
 
-    boolean knows(ThrottleSetting setting) {
+    boolean contains(ThrottleSetting setting) {
         return values.containsKey(setting);
     }
 
     /** Returns the entries of a topic's throttled-replica list. */
-    List<String> entries(ThrottleSetting list) {
-        return value(list).map(ThrottleSettings::parts).orElse(List.of());
+    List<String> entriesOf(ThrottleSetting listSetting) {
+        return valueOf(listSetting).map(ThrottleSettings::splitEntries).orElse(List.of());
     }
 
     /**
      * Returns the changes that turn these settings into the target. An empty value means that the setting is deleted.
      */
-    Map<ThrottleSetting, Optional<String>> changesTo(ThrottleSettings other) {
+    Map<ThrottleSetting, Optional<String>> changesTo(ThrottleSettings target) {
         Map<ThrottleSetting, Optional<String>> changes = new TreeMap<>();
-        other.values.forEach((setting, value) -> {
-            if (!isSame(setting, value(setting), value)) {
+        target.values.forEach((setting, value) -> {
+            if (!isSame(setting, valueOf(setting), value)) {
                 changes.put(setting, value);
             }
         });
@@ -49,24 +49,24 @@ record ThrottleSettings(Map<ThrottleSetting, Optional<String>> values) {
     }
 
     /** Compares two values of a setting, ignoring the order of the entries in a topic's list. */
-    private static boolean isSame(ThrottleSetting setting, Optional<String> one, Optional<String> other) {
-        return setting.isOfTopic()
-                ? one.map(ThrottleSettings::set).equals(other.map(ThrottleSettings::set))
-                : one.equals(other);
+    private static boolean isSame(ThrottleSetting setting, Optional<String> first, Optional<String> second) {
+        return setting.isTopicSetting()
+                ? first.map(ThrottleSettings::toEntrySet).equals(second.map(ThrottleSettings::toEntrySet))
+                : first.equals(second);
     }
 
-    private static Set<String> set(String list) {
-        return new HashSet<>(parts(list));
+    private static Set<String> toEntrySet(String text) {
+        return new HashSet<>(splitEntries(text));
     }
 
-    private static List<String> parts(String list) {
-        return Arrays.stream(list.split(",", -1))
+    private static List<String> splitEntries(String text) {
+        return Arrays.stream(text.split(",", -1))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
                 .toList();
     }
 
-    static Optional<String> list(Collection<String> entries) {
+    static Optional<String> joinEntries(Collection<String> entries) {
         return entries.isEmpty() ? Optional.empty() : Optional.of(String.join(",", entries));
     }
 }

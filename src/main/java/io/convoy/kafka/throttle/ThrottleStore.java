@@ -19,9 +19,9 @@ import java.util.concurrent.Callable;
  * set on the cluster.
  */
 @ApplicationScoped
-class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throttles {
+class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, ThrottleLedger {
 
-    private static final Duration LONGEST_WORK = Duration.ofMinutes(5);
+    private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(5);
 
     private final AuditLog audit;
 
@@ -31,13 +31,13 @@ class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throt
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public Optional<Throttle> on(ClusterName cluster) {
-        return findByIdOptional(cluster.value()).map(ThrottleRow::throttle);
+    public Optional<Throttle> findThrottle(ClusterName cluster) {
+        return findByIdOptional(cluster.value()).map(ThrottleRow::toThrottle);
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public List<ClusterName> throttled() {
+    public List<ClusterName> listThrottledClusters() {
         return list("order by cluster").stream()
                 .map(row -> new ClusterName(row.cluster))
                 .toList();
@@ -45,19 +45,19 @@ class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throt
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public void keep(ClusterName cluster, Throttle throttle) {
+    public void save(ClusterName cluster, Throttle throttle) {
         findByIdOptional(cluster.value())
-                .ifPresentOrElse(row -> replace(row, throttle), () -> insert(cluster, throttle));
+                .ifPresentOrElse(row -> replaceThrottle(row, throttle), () -> insertThrottle(cluster, throttle));
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public void forget(ClusterName cluster) {
+    public void deleteThrottle(ClusterName cluster) {
         Optional<ThrottleRow> row = findByIdOptional(cluster.value());
-        row.ifPresent(held -> {
-            Throttle throttle = held.throttle();
-            delete(held);
-            record("throttle.removed", cluster, throttle);
+        row.ifPresent(storedRow -> {
+            Throttle throttle = storedRow.toThrottle();
+            delete(storedRow);
+            recordAudit("throttle.removed", cluster, throttle);
         });
     }
 
@@ -65,31 +65,31 @@ class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throt
      * Replaces a stored throttle. If a run takes over the throttle of an earlier run, both the removal and the new
      * throttle are audited.
      */
-    private void replace(ThrottleRow row, Throttle next) {
-        Throttle before = row.throttle();
-        row.write(next);
-        if (!before.run().equals(next.run())) {
+    private void replaceThrottle(ThrottleRow row, Throttle updated) {
+        Throttle previous = row.toThrottle();
+        row.updateFrom(updated);
+        if (!previous.run().equals(updated.run())) {
             ClusterName cluster = new ClusterName(row.cluster);
-            record("throttle.removed", cluster, before);
-            record("throttle.set", cluster, next);
+            recordAudit("throttle.removed", cluster, previous);
+            recordAudit("throttle.set", cluster, updated);
         }
     }
 
-    private void insert(ClusterName cluster, Throttle throttle) {
+    private void insertThrottle(ClusterName cluster, Throttle throttle) {
         persist(new ThrottleRow(cluster.value(), throttle));
-        record("throttle.set", cluster, throttle);
+        recordAudit("throttle.set", cluster, throttle);
     }
 
-    private void record(String act, ClusterName cluster, Throttle throttle) {
+    private void recordAudit(String action, ClusterName cluster, Throttle throttle) {
         audit.record(
                 Actor.CONVOY,
-                act,
+                action,
                 "cluster:" + cluster,
                 Map.of("run", throttle.run().toString()));
     }
 
     @Override
-    public <T> Optional<T> alone(ClusterName cluster, Callable<T> work) {
-        return AdvisoryLocks.tryWithLock(getEntityManager(), "convoy/kafka-throttle/" + cluster, LONGEST_WORK, work);
+    public <T> Optional<T> tryWithLock(ClusterName cluster, Callable<T> task) {
+        return AdvisoryLocks.tryWithLock(getEntityManager(), "convoy/kafka-throttle/" + cluster, LOCK_TIMEOUT, task);
     }
 }

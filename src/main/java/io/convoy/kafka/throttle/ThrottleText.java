@@ -16,32 +16,32 @@ final class ThrottleText {
 
     private ThrottleText() {}
 
-    static String of(Throttle throttle) {
+    static String format(Throttle throttle) {
         List<String> lines = new ArrayList<>();
-        throttle.entries().forEach((list, own) -> lines.add(words(list) + " " + String.join(",", own)));
-        throttle.before()
-                .forEach((rate, value) ->
-                        lines.add(words(rate) + value.map(" "::concat).orElse("")));
+        throttle.entries().forEach((listSetting, ownEntries) -> lines.add(formatSetting(listSetting) + " " + String.join(",", ownEntries)));
+        throttle.originalRates()
+                .forEach((rateSetting, value) ->
+                        lines.add(formatSetting(rateSetting) + value.map(" "::concat).orElse("")));
         return String.join("\n", lines);
     }
 
-    private static String words(ThrottleSetting setting) {
+    private static String formatSetting(ThrottleSetting setting) {
         return setting.scope() + " " + setting.name() + " " + setting.key();
     }
 
     static Throttle parse(RunId run, long rate, String text) {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
-        Map<ThrottleSetting, Optional<String>> before = new TreeMap<>();
+        Map<ThrottleSetting, Optional<String>> originalRates = new TreeMap<>();
         for (String line : text.lines().toList()) {
-            List<String> words = List.of(line.split(" ", -1));
-            ThrottleSetting setting = new ThrottleSetting(Scope.valueOf(words.get(0)), words.get(1), words.get(2));
-            Optional<String> value = words.size() > 3 ? Optional.of(words.get(3)) : Optional.empty();
-            if (setting.isOfTopic()) {
+            List<String> fields = List.of(line.split(" ", -1));
+            ThrottleSetting setting = new ThrottleSetting(Scope.valueOf(fields.get(0)), fields.get(1), fields.get(2));
+            Optional<String> value = fields.size() > 3 ? Optional.of(fields.get(3)) : Optional.empty();
+            if (setting.isTopicSetting()) {
                 entries.put(setting, List.of(value.orElseThrow().split(",", -1)));
             } else {
-                before.put(setting, value);
+                originalRates.put(setting, value);
             }
         }
-        return new Throttle(run, rate, entries, before);
+        return new Throttle(run, rate, entries, originalRates);
     }
 }

@@ -21,32 +21,32 @@ record ThrottledCopy(List<PartitionState> partitions, KafkaView view) {
 
     static ThrottledCopy of(Throttle throttle, KafkaView view) {
         return new ThrottledCopy(
-                view.partitions().stream().filter(throttle::isFor).toList(), view);
+                view.partitions().stream().filter(throttle::appliesTo).toList(), view);
     }
 
-    boolean isOver() {
+    boolean isFinished() {
         return partitions.isEmpty();
     }
 
-    ThrottleLists lists() {
-        Assignment running = new Assignment(partitions.stream()
+    ThrottleLists toLists() {
+        Assignment currentAssignment = new Assignment(partitions.stream()
                 .collect(Collectors.toMap(
                         PartitionState::id, partition -> partition.replicas().assigned())));
-        return ThrottleLists.of(running, partitions);
+        return ThrottleLists.of(currentAssignment, partitions);
     }
 
-    Set<BrokerId> receiving() {
+    Set<BrokerId> receivingBrokers() {
         return partitions.stream()
                 .flatMap(partition -> partition.replicas().adding().stream())
                 .collect(Collectors.toSet());
     }
 
-    Set<BrokerId> alive() {
+    Set<BrokerId> liveBrokers() {
         return view.brokers().stream().map(KafkaView.LiveBroker::id).collect(Collectors.toSet());
     }
 
     /** Returns whether a partition that is not being reassigned has an out-of-sync replica on a live broker. */
-    boolean othersLag() {
+    boolean hasOtherLaggingReplicas() {
         return view.hasLaggingReplicas();
     }
 }

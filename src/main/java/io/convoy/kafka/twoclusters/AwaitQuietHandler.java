@@ -5,7 +5,7 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.LogSpan;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
 import jakarta.inject.Singleton;
@@ -18,12 +18,12 @@ import java.util.Set;
 @Singleton
 class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    AwaitQuietHandler(KafkaConnections links) {
-        this.links = links;
+    AwaitQuietHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -34,21 +34,21 @@ class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
     @Override
     public Outcome advance(AwaitQuiet step, StepContext context) {
         Map<PartitionId, LogSpan> logs =
-                links.side(context.cluster(), step.datacenter()).logs();
+                connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readLogSpans();
         EndOffsets ends = EndOffsets.observe(step.datacenter(), logs, Set.of(), context);
-        Duration quiet = ends.quietFor(context.now());
-        if (quiet.compareTo(step.apart()) >= 0) {
+        Duration quietTime = ends.quietDuration(context.now());
+        if (quietTime.compareTo(step.apart()) >= 0) {
             return Outcome.done("The ends of all " + logs.size() + " partitions of " + step.datacenter()
-                    + " have not changed for " + quiet.toSeconds() + " s");
+                    + " have not changed for " + quietTime.toSeconds() + " s");
         }
-        List<String> written = ends.listChangedWithin(step.apart(), context.now());
-        String waited = "Nothing was written for " + quiet.toSeconds() + " of "
+        List<String> changedTopics = ends.listChangedWithin(step.apart(), context.now());
+        String quietText = "Nothing was written for " + quietTime.toSeconds() + " of "
                 + step.apart().toSeconds() + " s";
         return Outcome.waiting(
-                written.isEmpty()
-                        ? waited
-                        : "Producers still write to " + step.datacenter() + ": topics " + Objection.names(written)
-                                + ". " + waited,
-                SOON);
+                changedTopics.isEmpty()
+                        ? quietText
+                        : "Producers still write to " + step.datacenter() + ": topics " + MigrationBlocker.abbreviateList(changedTopics)
+                                + ". " + quietText,
+                POLL_INTERVAL);
     }
 }

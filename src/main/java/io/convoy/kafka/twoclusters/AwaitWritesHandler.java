@@ -5,8 +5,8 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.plan.model.TwoClusterStep.AwaitWrites;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -15,12 +15,12 @@ import java.time.Duration;
 @Singleton
 class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    AwaitWritesHandler(KafkaConnections links) {
-        this.links = links;
+    AwaitWritesHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -35,11 +35,11 @@ class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
 
     @Override
     public Outcome advance(AwaitWrites step, StepContext context, StepMemory<WriteQuiescence> memory) {
-        ReadingView view = links.side(context.cluster(), step.datacenter()).reading();
-        WriteQuiescence stillness = WriteQuiescence.of(view, context.now(), memory);
-        if (!stillness.grown().isEmpty()) {
+        ConsumptionSnapshot view = connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readConsumption();
+        WriteQuiescence activity = WriteQuiescence.observe(view, context.now(), memory);
+        if (!activity.grown().isEmpty()) {
             return Outcome.done(
-                    "Records arrive in " + step.datacenter() + ", in " + Objection.names(stillness.grown()));
+                    "Records arrive in " + step.datacenter() + ", in " + MigrationBlocker.abbreviateList(activity.grown()));
         }
         if (context.confirmation().isPresent()) {
             return Outcome.done("No record arrives in " + step.datacenter() + "; confirmed: "
@@ -47,8 +47,8 @@ class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
         }
         return Outcome.waiting(
                 "No record has arrived in " + step.datacenter() + " for "
-                        + stillness.length().toSeconds()
+                        + activity.quietDuration().toSeconds()
                         + " s. Check that producers write to it, or confirm this step if they have nothing to write",
-                SOON);
+                POLL_INTERVAL);
     }
 }

@@ -19,13 +19,13 @@ import java.util.List;
 @Singleton
 class CopyAccessHandler implements StatelessHandler<CopyAccess> {
 
-    private static final Duration SOON = Duration.ofSeconds(1);
-    private static final Duration PEOPLE = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration OPERATOR_POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    CopyAccessHandler(KafkaConnections links) {
-        this.links = links;
+    CopyAccessHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -35,35 +35,35 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
 
     @Override
     public Outcome advance(CopyAccess step, StepContext context) {
-        AccessRules wanted = links.side(context.cluster(), step.source())
-                .access()
-                .rules()
-                .withCopies(MirrorKeeper.mirror(context.cluster()).prefix());
+        AccessRules sourceRules = connections.getTopicAdminForSide(context.cluster(), step.source())
+                .accessAdmin()
+                .readRules()
+                .withMirroredTopicAcls(MirrorMakerReconciler.mirrorSettingsOf(context.cluster()).prefix());
         AccessAdmin destination =
-                links.side(context.cluster(), step.destination()).access();
-        MissingAccess missing = MissingAccess.of(wanted, destination.rules());
-        if (missing.canBeAdded()) {
-            add(missing, destination);
+                connections.getTopicAdminForSide(context.cluster(), step.destination()).accessAdmin();
+        MissingAccess missing = MissingAccess.of(sourceRules, destination.readRules());
+        if (missing.hasAutomaticChanges()) {
+            addMissingRules(missing, destination);
             return Outcome.waiting(
                     "Copying " + Plurals.format(missing.acls().size(), "ACL") + " and "
                             + Plurals.format(missing.quotas().size(), "quota"),
-                    SOON);
+                    POLL_INTERVAL);
         }
-        List<String> left = missing.forPeople(step.destination());
-        if (left.isEmpty()) {
+        List<String> manualActions = missing.listManualActions(step.destination());
+        if (manualActions.isEmpty()) {
             return Outcome.done(step.destination() + " has everything of " + step.source() + ": "
-                    + Plurals.format(wanted.allAcls().size(), "ACL") + ", "
-                    + Plurals.format(wanted.quotas().size(), "quota") + " and "
-                    + Plurals.format(wanted.users().size(), "SCRAM user"));
+                    + Plurals.format(sourceRules.allAcls().size(), "ACL") + ", "
+                    + Plurals.format(sourceRules.quotas().size(), "quota") + " and "
+                    + Plurals.format(sourceRules.users().size(), "SCRAM user"));
         }
         return context.confirmation()
                 .<Outcome>map(
-                        who -> Outcome.done(String.join(". ", left) + "; confirmed that this may stay so: " + who))
+                        confirmation -> Outcome.done(String.join(". ", manualActions) + "; confirmed that this may stay so: " + confirmation))
                 .orElseGet(() -> Outcome.waiting(
-                        String.join(". ", left) + ", or confirm this step if they are not needed", PEOPLE));
+                        String.join(". ", manualActions) + ", or confirm this step if they are not needed", OPERATOR_POLL_INTERVAL));
     }
 
-    private static void add(MissingAccess missing, AccessAdmin destination) {
+    private static void addMissingRules(MissingAccess missing, AccessAdmin destination) {
         if (!missing.quotas().isEmpty()) {
             destination.setQuotas(missing.quotas());
         }

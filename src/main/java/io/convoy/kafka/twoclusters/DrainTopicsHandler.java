@@ -4,10 +4,10 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.plan.model.TwoClusterStep.DrainTopics;
 import jakarta.inject.Singleton;
@@ -20,17 +20,17 @@ import java.util.Map;
 @Singleton
 class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * After this time, a lagging group is reported to the operator even if it has members, because it may never commit.
      */
-    private static final Duration USUAL_DRAIN = Duration.ofHours(1);
+    private static final Duration EXPECTED_DRAIN_TIME = Duration.ofHours(1);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    DrainTopicsHandler(KafkaConnections links) {
-        this.links = links;
+    DrainTopicsHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -40,38 +40,38 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
 
     @Override
     public Outcome advance(DrainTopics step, StepContext context) {
-        ClusterEndpointAdmin side = links.side(context.cluster(), step.datacenter());
-        Drain drain = Drain.of(side, side.reading());
-        Duration quiet = EndOffsets.observe(step.datacenter(), drain.view().logs(), drain.listDrainedTopics(), context)
-                .quietFor(context.now());
+        TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
+        DrainStatus drain = DrainStatus.of(admin, admin.readConsumption());
+        Duration quietTime = EndOffsets.observe(step.datacenter(), drain.view().logs(), drain.listDrainedTopics(), context)
+                .quietDuration(context.now());
         Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
         if (lags.isEmpty()) {
-            return quiet.compareTo(step.apart()) >= 0
-                    ? GroupWaivers.done(evidence(drain, quiet), drain.describeLags())
+            return quietTime.compareTo(step.apart()) >= 0
+                    ? GroupWaivers.completeStep(buildEvidence(drain, quietTime), drain.describeLags())
                     : Outcome.waiting(
-                            "No group lags. Nothing was written for " + quiet.toSeconds() + " of "
+                            "No group lags. Nothing was written for " + quietTime.toSeconds() + " of "
                                     + step.apart().toSeconds() + " s",
-                            SOON);
+                            POLL_INTERVAL);
         }
-        if (context.now().isBefore(context.attemptStarted().plus(USUAL_DRAIN))) {
-            drain.view().groups().stream().filter(GroupState::isAtWork).forEach(group -> lags.remove(group.name()));
+        if (context.now().isBefore(context.attemptStarted().plus(EXPECTED_DRAIN_TIME))) {
+            drain.view().groups().stream().filter(GroupState::hasMembers).forEach(group -> lags.remove(group.name()));
         }
-        return GroupWaivers.raise(context, "Groups have not read " + step.datacenter() + " to its end", lags, SOON)
-                .orElseGet(() -> new Outcome.Waiting(drain.progress(), SOON));
+        return GroupWaivers.raiseObjections(context, "Groups have not read " + step.datacenter() + " to its end", lags, POLL_INTERVAL)
+                .orElseGet(() -> new Outcome.Waiting(drain.toProgress(), POLL_INTERVAL));
     }
 
-    private static List<String> evidence(Drain drain, Duration quiet) {
+    private static List<String> buildEvidence(DrainStatus drain, Duration quietTime) {
         List<String> evidence = new ArrayList<>();
-        evidence.add("Nothing was written for " + quiet.toSeconds()
+        evidence.add("Nothing was written for " + quietTime.toSeconds()
                 + " s, and the groups have committed to the end of every partition that they read");
         drain.view().groups().stream()
-                .filter(group -> !drain.unread().containsKey(group.name()))
+                .filter(group -> !drain.lagByGroup().containsKey(group.name()))
                 .forEach(group -> evidence.add(group.name() + ": read to the end of "
                         + Plurals.format(group.committed().size(), "partition") + ", with "
                         + Plurals.format(group.members(), "live member")));
-        List<PartitionId> unclaimed = drain.view().unclaimed();
-        if (!unclaimed.isEmpty()) {
-            evidence.add("Read by no group: " + Objection.names(unclaimed));
+        List<PartitionId> partitionsWithoutGroup = drain.view().findPartitionsWithoutGroup();
+        if (!partitionsWithoutGroup.isEmpty()) {
+            evidence.add("Read by no group: " + MigrationBlocker.abbreviateList(partitionsWithoutGroup));
         }
         return evidence;
     }

@@ -4,9 +4,9 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.model.TopicShape;
+import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.TwoClusterStep.DropTopics;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 @Singleton
 class DropTopicsHandler implements StatelessHandler<DropTopics> {
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    DropTopicsHandler(KafkaConnections links) {
-        this.links = links;
+    DropTopicsHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -33,18 +33,18 @@ class DropTopicsHandler implements StatelessHandler<DropTopics> {
 
     @Override
     public Outcome advance(DropTopics step, StepContext context) {
-        ClusterEndpointAdmin destination = links.side(context.cluster(), step.destination());
-        Set<String> there =
-                destination.topics().stream().map(TopicShape::name).collect(Collectors.toCollection(TreeSet::new));
+        TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context.cluster(), step.destination());
+        Set<String> topicsToDelete =
+                destination.listTopics().stream().map(TopicDefinition::name).collect(Collectors.toCollection(TreeSet::new));
         // Topics that exist only in the destination are deleted together with its brokers.
-        Set<String> ours = links.side(context.cluster(), step.source()).topics().stream()
-                .map(TopicShape::name)
+        Set<String> sourceTopics = connections.getTopicAdminForSide(context.cluster(), step.source()).listTopics().stream()
+                .map(TopicDefinition::name)
                 .collect(Collectors.toSet());
-        there.retainAll(ours);
-        if (there.isEmpty()) {
-            return Outcome.done("None of the " + ours.size() + " topics is in " + step.destination());
+        topicsToDelete.retainAll(sourceTopics);
+        if (topicsToDelete.isEmpty()) {
+            return Outcome.done("None of the " + sourceTopics.size() + " topics is in " + step.destination());
         }
-        destination.delete(there);
-        return Outcome.waiting(Plurals.format(there.size(), "topic is", "topics are") + " being deleted", SOON);
+        destination.deleteTopics(topicsToDelete);
+        return Outcome.waiting(Plurals.format(topicsToDelete.size(), "topic is", "topics are") + " being deleted", POLL_INTERVAL);
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *
  * @param firstRead the time when the run first read this cluster's end offsets
  */
-public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
+public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
 
     /**
      * The last known end of one topic.
@@ -33,7 +33,7 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
      * @param since the time when this end was first seen
      * @param wasDrained whether a group was seen at this end; Kafka forgets that when the group's offsets expire
      */
-    public record Topic(long end, Instant since, boolean wasDrained) {}
+    public record TopicEnd(long end, Instant since, boolean wasDrained) {}
 
     public EndOffsets {
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));
@@ -43,28 +43,28 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
      * Compares the logs with the run's note, and updates the note. A topic that is not in the note counts as changed.
      */
     public static EndOffsets observe(
-            String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drained, StepContext context) {
+            String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drainedTopics, StepContext context) {
         String key = "kafka/end-offsets/" + datacenter;
-        Optional<EndOffsets> before = context.notes().find(key, EndOffsets.class);
-        Map<String, Topic> topics = new HashMap<>();
-        new ReadingView(logs, List.of()).written().forEach((name, end) -> {
-            Topic known = before.map(note -> note.topics().get(name))
+        Optional<EndOffsets> previous = context.notes().find(key, EndOffsets.class);
+        Map<String, TopicEnd> topics = new HashMap<>();
+        new ConsumptionSnapshot(logs, List.of()).endOffsetSums().forEach((name, end) -> {
+            TopicEnd topicEnd = previous.map(note -> note.topics().get(name))
                     .filter(topic -> topic.end() == end)
-                    .orElseGet(() -> new Topic(end, context.now(), false));
-            topics.put(name, new Topic(end, known.since(), known.wasDrained() || drained.contains(name)));
+                    .orElseGet(() -> new TopicEnd(end, context.now(), false));
+            topics.put(name, new TopicEnd(end, topicEnd.since(), topicEnd.wasDrained() || drainedTopics.contains(name)));
         });
-        EndOffsets seen = new EndOffsets(before.map(EndOffsets::firstRead).orElse(context.now()), topics);
-        if (!before.equals(Optional.of(seen))) {
-            context.notes().put(key, seen);
+        EndOffsets updated = new EndOffsets(previous.map(EndOffsets::firstRead).orElse(context.now()), topics);
+        if (!previous.equals(Optional.of(updated))) {
+            context.notes().put(key, updated);
         }
-        return seen;
+        return updated;
     }
 
     /** Returns for how long no topic has changed. */
-    Duration quietFor(Instant now) {
+    Duration quietDuration(Instant now) {
         return Duration.between(
                 topics.values().stream()
-                        .map(Topic::since)
+                        .map(TopicEnd::since)
                         .max(Comparator.naturalOrder())
                         .orElse(firstRead),
                 now);
@@ -80,7 +80,7 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
     }
 
     public boolean wasDrained(String topic) {
-        return Optional.ofNullable(topics.get(topic)).filter(Topic::wasDrained).isPresent();
+        return Optional.ofNullable(topics.get(topic)).filter(TopicEnd::wasDrained).isPresent();
     }
 
     /** Returns whether none of the topics has ever received a record. */
@@ -88,7 +88,7 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
         return topics.values().stream().allMatch(topic -> topic.end() == 0);
     }
 
-    public Measurement toMeasurement(String title, String method, List<String> unobserved, Instant now) {
+    public Measurement toMeasurement(String title, String method, List<String> blindSpots, Instant now) {
         List<List<String>> rows = topics.entrySet().stream()
                 .map(topic -> List.of(
                         topic.getKey(),
@@ -96,6 +96,6 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
                         topic.getValue().since().truncatedTo(ChronoUnit.SECONDS).toString()))
                 .toList();
         return new Measurement(
-                title, now, method, List.of("topic", "sum of end offsets", "unchanged since"), rows, unobserved);
+                title, now, method, List.of("topic", "sum of end offsets", "unchanged since"), rows, blindSpots);
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ public final class GroupWaivers {
 
     private GroupWaivers() {}
 
-    public static StepObjection objectTo(String group, String detail) {
+    public static StepObjection toObjection(String group, String detail) {
         return StepObjection.waivable(TYPE, group, detail);
     }
 
@@ -32,36 +32,36 @@ public final class GroupWaivers {
      *
      * @param problemsByGroup the reason for waiting, by group name
      */
-    static Optional<Outcome> raise(
-            StepContext context, String summary, Map<String, String> lacks, Duration checkAgainAfter) {
-        Map<String, String> standing = withoutWaived(lacks, context);
-        List<StepObjection> objections = standing.entrySet().stream()
-                .map(group -> objectTo(group.getKey(), group.getValue()))
+    static Optional<Outcome> raiseObjections(
+            StepContext context, String summary, Map<String, String> problemsByGroup, Duration checkAgainAfter) {
+        Map<String, String> unwaived = withoutWaived(problemsByGroup, context);
+        List<StepObjection> objections = unwaived.entrySet().stream()
+                .map(group -> toObjection(group.getKey(), group.getValue()))
                 .toList();
-        return StepObjections.raise(context, summary + ": " + describe(standing), objections, checkAgainAfter);
+        return StepObjections.raise(context, summary + ": " + describeGroups(unwaived), objections, checkAgainAfter);
     }
 
-    static Map<String, String> withoutWaived(Map<String, String> lacks, StepContext context) {
-        Map<String, String> standing = new TreeMap<>(lacks);
-        standing.keySet().removeIf(group -> isWaived(group, context));
-        return standing;
+    static Map<String, String> withoutWaived(Map<String, String> problemsByGroup, StepContext context) {
+        Map<String, String> unwaived = new TreeMap<>(problemsByGroup);
+        unwaived.keySet().removeIf(group -> isWaived(group, context));
+        return unwaived;
     }
 
-    static String describe(Map<String, String> lacks) {
-        return Objection.names(new TreeMap<>(lacks)
+    static String describeGroups(Map<String, String> problemsByGroup) {
+        return MigrationBlocker.abbreviateList(new TreeMap<>(problemsByGroup)
                 .entrySet().stream()
                         .map(group -> group.getKey() + " (" + group.getValue() + ")")
                         .toList());
     }
 
     /** Completes a step, and names in its evidence the groups that it would still wait for if they were not waived. */
-    static Outcome done(List<String> evidence, Map<String, String> waived) {
+    static Outcome completeStep(List<String> evidence, Map<String, String> waivedGroups) {
         return new Outcome.Done(
-                waived.isEmpty()
+                waivedGroups.isEmpty()
                         ? evidence
                         : Stream.concat(
                                         evidence.stream(),
-                                        Stream.of("Except for the waived groups " + describe(waived)))
+                                        Stream.of("Except for the waived groups " + describeGroups(waivedGroups)))
                                 .toList());
     }
 }

@@ -4,10 +4,10 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
-import io.convoy.kafka.model.OtherGroup;
+import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.plan.model.TwoClusterStep.LeaveGroups;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -19,12 +19,12 @@ import java.util.TreeMap;
 @Singleton
 class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
 
-    private static final Duration LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    LeaveGroupsHandler(KafkaConnections links) {
-        this.links = links;
+    LeaveGroupsHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -34,23 +34,23 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
 
     @Override
     public Outcome advance(LeaveGroups step, StepContext context) {
-        ClusterEndpointAdmin side = links.side(context.cluster(), step.datacenter());
-        Map<String, String> left = atWork(side.groups(), side.otherGroups());
-        return GroupWaivers.raise(
+        TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
+        Map<String, String> activeGroups = describeActiveGroups(admin.listConsumerGroups(), admin.listOtherGroups());
+        return GroupWaivers.raiseObjections(
                         context,
                         "Remove the addresses of " + step.datacenter() + " from the groups that still read there",
-                        left,
-                        LATER)
+                        activeGroups,
+                        POLL_INTERVAL)
                 .orElseGet(() ->
-                        GroupWaivers.done(List.of("No group has an active member in " + step.datacenter()), left));
+                        GroupWaivers.completeStep(List.of("No group has an active member in " + step.datacenter()), activeGroups));
     }
 
-    static Map<String, String> atWork(List<GroupState> groups, List<OtherGroup> others) {
+    static Map<String, String> describeActiveGroups(List<GroupState> groups, List<NonConsumerGroup> nonConsumerGroups) {
         Map<String, String> active = new TreeMap<>();
         groups.stream()
-                .filter(GroupState::isAtWork)
+                .filter(GroupState::hasMembers)
                 .forEach(group -> active.put(group.name(), Plurals.format(group.members(), "member")));
-        others.stream().filter(OtherGroup::isAtWork).forEach(group -> active.put(group.name(), "has members"));
+        nonConsumerGroups.stream().filter(NonConsumerGroup::hasMembers).forEach(group -> active.put(group.name(), "has members"));
         return active;
     }
 }

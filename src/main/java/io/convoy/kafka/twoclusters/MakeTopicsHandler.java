@@ -4,11 +4,11 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.model.TopicShape;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -21,14 +21,14 @@ import java.util.List;
 @Singleton
 class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /** A single request for thousands of topics would exceed the request timeout. */
-    private static final int AT_A_TIME = 200;
+    private static final int TOPICS_PER_REQUEST = 200;
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    MakeTopicsHandler(KafkaConnections links) {
-        this.links = links;
+    MakeTopicsHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -38,61 +38,61 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
 
     @Override
     public Outcome advance(MakeTopics step, StepContext context) {
-        DestinationInUse.keep(context.notes());
-        List<TopicShape> wanted = TopicCopy.listWanted(
-                links.side(context.cluster(), step.source()).topics(), step);
-        ClusterEndpointAdmin destination = links.side(context.cluster(), step.destination());
-        int brokers = destination.brokers().ids().size();
-        TopicCopy copy = TopicCopy.of(wanted, destination.topics(), brokers);
-        if (!copy.conflicts().isEmpty()) {
+        DestinationInUse.recordIn(context.notes());
+        List<TopicDefinition> desiredTopics = TopicDiff.listDesiredTopics(
+                connections.getTopicAdminForSide(context.cluster(), step.source()).listTopics(), step);
+        TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context.cluster(), step.destination());
+        int brokerCount = destination.readLiveBrokers().ids().size();
+        TopicDiff diff = TopicDiff.of(desiredTopics, destination.listTopics(), brokerCount);
+        if (!diff.conflicts().isEmpty()) {
             return Outcome.giveUp("Topics in " + step.destination() + " already exist with a different number of"
                     + " partitions: "
-                    + Objection.names(copy.conflicts()));
+                    + MigrationBlocker.abbreviateList(diff.conflicts()));
         }
-        if (copy.isDone()) {
-            return Outcome.done(evidence(step, wanted, copy, brokers));
+        if (diff.isDone()) {
+            return Outcome.done(buildEvidence(step, desiredTopics, diff, brokerCount));
         }
-        carryOut(copy, destination);
+        applyChanges(diff, destination);
         return Outcome.waiting(
-                copy.create().size() + " topics to make, " + copy.grow().size() + " to grow and "
-                        + copy.configure().size() + " to configure, of " + wanted.size(),
-                SOON);
+                diff.toCreate().size() + " topics to make, " + diff.toGrow().size() + " to grow and "
+                        + diff.toConfigure().size() + " to configure, of " + desiredTopics.size(),
+                POLL_INTERVAL);
     }
 
-    private static void carryOut(TopicCopy copy, ClusterEndpointAdmin destination) {
-        if (!copy.create().isEmpty()) {
-            destination.create(copy.create().stream().limit(AT_A_TIME).toList());
+    private static void applyChanges(TopicDiff diff, TopicAndGroupAdmin destination) {
+        if (!diff.toCreate().isEmpty()) {
+            destination.createTopics(diff.toCreate().stream().limit(TOPICS_PER_REQUEST).toList());
             return;
         }
-        if (!copy.grow().isEmpty()) {
-            destination.grow(copy.grow());
+        if (!diff.toGrow().isEmpty()) {
+            destination.increasePartitions(diff.toGrow());
         }
-        if (!copy.configure().isEmpty()) {
-            destination.configure(copy.configure());
+        if (!diff.toConfigure().isEmpty()) {
+            destination.configureTopics(diff.toConfigure());
         }
     }
 
-    private static String[] evidence(MakeTopics step, List<TopicShape> wanted, TopicCopy copy, int brokers) {
-        List<String> fewer = wanted.stream()
-                .filter(topic -> topic.replicationFactor() > brokers)
-                .map(TopicShape::name)
+    private static String[] buildEvidence(MakeTopics step, List<TopicDefinition> desiredTopics, TopicDiff diff, int brokerCount) {
+        List<String> reducedTopics = desiredTopics.stream()
+                .filter(topic -> topic.replicationFactor() > brokerCount)
+                .map(TopicDefinition::name)
                 .toList();
         return java.util.stream.Stream.of(
-                        Plurals.format(wanted.size(), "topic") + " with "
-                                + wanted.stream()
-                                        .mapToInt(TopicShape::partitions)
+                        Plurals.format(desiredTopics.size(), "topic") + " with "
+                                + desiredTopics.stream()
+                                        .mapToInt(TopicDefinition::partitions)
                                         .sum()
                                 + " partitions exist, with the same configuration"
                                 + step.forCopies()
                                         .map(settings -> " except that copies have " + settings)
                                         .orElse(""),
-                        fewer.isEmpty()
+                        reducedTopics.isEmpty()
                                 ? ""
-                                : "With " + brokers + " replicas only, because there are no more brokers: "
-                                        + Objection.names(fewer),
-                        copy.unknown().isEmpty()
+                                : "With " + brokerCount + " replicas only, because there are no more brokers: "
+                                        + MigrationBlocker.abbreviateList(reducedTopics),
+                        diff.unsupportedKeys().isEmpty()
                                 ? ""
-                                : "Settings that its version does not support: " + Objection.names(copy.unknown()))
+                                : "Settings that its version does not support: " + MigrationBlocker.abbreviateList(diff.unsupportedKeys()))
                 .filter(line -> !line.isEmpty())
                 .toArray(String[]::new);
     }

@@ -18,20 +18,20 @@ public final class MirrorBacklog {
      *
      * @param copiedOffsets returns the offset up to which MirrorMaker has copied a partition
      */
-    public static Map<PartitionId, Long> find(
+    public static Map<PartitionId, Long> findBacklog(
             Map<PartitionId, LogSpan> logs,
-            Function<PartitionId, Optional<Long>> copied,
+            Function<PartitionId, Optional<Long>> copiedOffsets,
             LogReader source,
             long tolerance) {
-        Map<PartitionId, Long> left = new TreeMap<>();
+        Map<PartitionId, Long> backlog = new TreeMap<>();
         logs.forEach((partition, log) -> {
-            long from = Math.max(log.start(), copied.apply(partition).orElse(0L));
+            long fromOffset = Math.max(log.start(), copiedOffsets.apply(partition).orElse(0L));
             // MirrorMaker does not copy the transaction markers at the end, and never records their offsets.
-            if (log.behind(from) > tolerance
-                    && (log.behind(from) > Drain.MARKS_AT_MOST || !source.isReadTo(partition, from, log.end()))) {
-                left.put(partition, log.behind(from));
+            if (log.lagFrom(fromOffset) > tolerance
+                    && (log.lagFrom(fromOffset) > DrainStatus.MAX_MARKER_OFFSETS || !source.hasNoRecordsBetween(partition, fromOffset, log.end()))) {
+                backlog.put(partition, log.lagFrom(fromOffset));
             }
         });
-        return left;
+        return backlog;
     }
 }

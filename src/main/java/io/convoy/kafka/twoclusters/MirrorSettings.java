@@ -19,12 +19,12 @@ import java.util.stream.IntStream;
  * Builds MirrorMaker's properties and the steps that start and stop it. Each cluster's alias is the name of its
  * datacenter.
  */
-public record MirrorSettings(TwoClusterMigration move) {
+public record MirrorSettings(TwoClusterMigration migration) {
 
     public static final String SOFTWARE = "mirror-maker";
     public static final String VERSION = "4.3.1";
     public static final int PORT = 8083;
-    public static final Duration OFFSETS_EVERY = Duration.ofSeconds(3);
+    public static final Duration OFFSET_SYNC_INTERVAL = Duration.ofSeconds(3);
 
     /**
      * Topic settings that lift the timestamp limits. With a limit, the destination would reject the copies of old
@@ -41,47 +41,47 @@ public record MirrorSettings(TwoClusterMigration move) {
             ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable,"
                     + " min.insync.replicas";
 
-    private static final String POLICIES = "org.apache.kafka.connect.mirror.";
+    private static final String POLICY_PACKAGE = "org.apache.kafka.connect.mirror.";
     private static final int REPLICAS = 3;
-    private static final int TASKS_A_WORKER = 4;
+    private static final int TASKS_PER_WORKER = 4;
     private static final int MEBIBYTE = 1 << 20;
     private static final String TEN_MINUTES_MILLIS = "600000";
 
     /** A pattern that no group's name matches. */
-    private static final String NOTHING = "^$";
+    private static final String MATCH_NOTHING = "^$";
 
     /**
      * Returns the workers, each on the machine of a destination broker, so that they consume remotely and produce
      * locally.
      */
     public List<PlannedNode> workers() {
-        int workers =
-                Math.min(move.mirrorWorkers().orElse(1), move.nodes().target().size());
-        return IntStream.range(0, workers).mapToObj(this::worker).toList();
+        int workerCount =
+                Math.min(migration.mirrorWorkers().orElse(1), migration.nodes().targetNodes().size());
+        return IntStream.range(0, workerCount).mapToObj(this::buildWorker).toList();
     }
 
-    private PlannedNode worker(int index) {
-        PlannedNode broker = move.nodes().target().get(index);
-        String name = move.destination() + "-mirror" + (index == 0 ? "" : "-" + (index + 1));
+    private PlannedNode buildWorker(int index) {
+        PlannedNode broker = migration.nodes().targetNodes().get(index);
+        String name = migration.destination() + "-mirror" + (index == 0 ? "" : "-" + (index + 1));
         return new PlannedNode(name, broker.rack(), broker.address(), Optional.empty(), Optional.empty());
     }
 
     /** Returns the step that starts the workers. Repeating it with the same settings leaves running workers alone. */
-    public ProvisionNodes start() {
-        return new ProvisionNodes(move.destination(), SOFTWARE, VERSION, workers(), properties());
+    public ProvisionNodes startStep() {
+        return new ProvisionNodes(migration.destination(), SOFTWARE, VERSION, workers(), properties());
     }
 
-    public RetireNodes stop() {
-        return new RetireNodes(move.destination(), SOFTWARE, VERSION, workers());
+    public RetireNodes stopStep() {
+        return new RetireNodes(migration.destination(), SOFTWARE, VERSION, workers());
     }
 
     /** Returns the prefix of the copied topics' names, or an empty string. */
     public String prefix() {
-        return hasPrefix() ? move.source() + "." : "";
+        return hasPrefix() ? migration.source() + "." : "";
     }
 
     private boolean hasPrefix() {
-        return move.nodes()
+        return migration.nodes()
                 .cluster()
                 .target()
                 .map(MigrationTarget::clients)
@@ -89,60 +89,60 @@ public record MirrorSettings(TwoClusterMigration move) {
                 .orElse(false);
     }
 
-    private KafkaConnection way(String datacenter) {
-        return KafkaConnection.side(move.nodes(), datacenter);
+    private KafkaConnection connectionTo(String datacenter) {
+        return KafkaConnection.forSide(migration.nodes(), datacenter);
     }
 
     /** Describes the files and environment variables that a worker needs to log in to both clusters. */
-    public TreeSet<String> needed() {
-        TreeSet<String> needed = new MirrorLogin(way(move.source())).needed();
-        needed.addAll(new MirrorLogin(way(move.destination())).needed());
-        return needed;
+    public TreeSet<String> listRequiredSecrets() {
+        TreeSet<String> requirements = new MirrorSecuritySettings(connectionTo(migration.source())).listRequiredSecrets();
+        requirements.addAll(new MirrorSecuritySettings(connectionTo(migration.destination())).listRequiredSecrets());
+        return requirements;
     }
 
     private Map<String, String> properties() {
-        String from = move.source();
-        String to = move.destination();
-        String flow = from + "->" + to + ".";
+        String sourceAlias = migration.source();
+        String targetAlias = migration.destination();
+        String flowPrefix = sourceAlias + "->" + targetAlias + ".";
         Map<String, String> properties = new TreeMap<>();
-        properties.put("clusters", from + ", " + to);
-        properties.put(from + ".bootstrap.servers", way(from).bootstrap());
-        properties.put(to + ".bootstrap.servers", way(to).bootstrap());
-        properties.putAll(new MirrorLogin(way(from)).properties(from));
-        properties.putAll(new MirrorLogin(way(to)).properties(to));
-        properties.putAll(MirrorLogin.providers(properties));
-        properties.put(flow + "enabled", "true");
-        everything(properties, flow);
-        properties.put(to + "->" + from + ".enabled", "false");
-        properties.put(to + "->" + from + ".emit.heartbeats.enabled", "false");
+        properties.put("clusters", sourceAlias + ", " + targetAlias);
+        properties.put(sourceAlias + ".bootstrap.servers", connectionTo(sourceAlias).bootstrap());
+        properties.put(targetAlias + ".bootstrap.servers", connectionTo(targetAlias).bootstrap());
+        properties.putAll(new MirrorSecuritySettings(connectionTo(sourceAlias)).buildProperties(sourceAlias));
+        properties.putAll(new MirrorSecuritySettings(connectionTo(targetAlias)).buildProperties(targetAlias));
+        properties.putAll(MirrorSecuritySettings.buildProviderProperties(properties));
+        properties.put(flowPrefix + "enabled", "true");
+        putTopicAndGroupFilters(properties, flowPrefix);
+        properties.put(targetAlias + "->" + sourceAlias + ".enabled", "false");
+        properties.put(targetAlias + "->" + sourceAlias + ".emit.heartbeats.enabled", "false");
         properties.put(
                 "replication.policy.class",
-                POLICIES + (hasPrefix() ? "DefaultReplicationPolicy" : "IdentityReplicationPolicy"));
+                POLICY_PACKAGE + (hasPrefix() ? "DefaultReplicationPolicy" : "IdentityReplicationPolicy"));
         // This key needs the cluster prefix. At the top level it would be ignored, and offsets would be written only
         // once a minute.
-        properties.put(to + ".offset.flush.interval.ms", "2000");
-        sharing(properties);
-        compacted(properties);
-        following(properties);
-        copying(properties, flow);
-        replicas(properties);
+        properties.put(targetAlias + ".offset.flush.interval.ms", "2000");
+        putWorkerCoordination(properties);
+        putOffsetCompaction(properties);
+        putOffsetSyncSettings(properties);
+        putCopySettings(properties, flowPrefix);
+        putReplicationFactors(properties);
         return properties;
     }
 
     /** Lets the workers share tasks. They find each other through the destination and forward work over HTTP. */
-    private void sharing(Map<String, String> properties) {
+    private void putWorkerCoordination(Map<String, String> properties) {
         properties.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
         properties.put("dedicated.mode.enable.internal.rest", "true");
-        properties.put("tasks.max", String.valueOf(TASKS_A_WORKER * workers().size()));
+        properties.put("tasks.max", String.valueOf(TASKS_PER_WORKER * workers().size()));
         // By default, the tasks of a dead worker would stay unassigned for five minutes.
-        properties.put(move.destination() + ".scheduled.rebalance.max.delay.ms", "0");
+        properties.put(migration.destination() + ".scheduled.rebalance.max.delay.ms", "0");
     }
 
     /**
      * Makes the offsets topic compact quickly. MirrorMaker writes to it every two seconds and Convoy reads all of it at
      * each poll; by default Kafka would keep it uncompacted for a week.
      */
-    private static void compacted(Map<String, String> properties) {
+    private static void putOffsetCompaction(Map<String, String> properties) {
         properties.put("offset.storage.segment.ms", TEN_MINUTES_MILLIS);
         properties.put("offset.storage.delete.retention.ms", TEN_MINUTES_MILLIS);
     }
@@ -151,35 +151,35 @@ public record MirrorSettings(TwoClusterMigration move) {
      * Selects all user topics and all groups. MirrorMaker's default exclusions would skip topics such as {@code
      * orders.replica} and the groups of Kafka Connect's sinks.
      */
-    private static void everything(Map<String, String> properties, String flow) {
-        properties.put(flow + "topics", ".*");
-        properties.put(flow + "topics.exclude", InternalTopics.PATTERN);
-        properties.put(flow + "config.properties.exclude", UNSYNCED_SETTINGS);
-        properties.put(flow + "groups", ".*");
-        properties.put(flow + "groups.exclude", NOTHING);
+    private static void putTopicAndGroupFilters(Map<String, String> properties, String flowPrefix) {
+        properties.put(flowPrefix + "topics", ".*");
+        properties.put(flowPrefix + "topics.exclude", InternalTopics.PATTERN);
+        properties.put(flowPrefix + "config.properties.exclude", UNSYNCED_SETTINGS);
+        properties.put(flowPrefix + "groups", ".*");
+        properties.put(flowPrefix + "groups.exclude", MATCH_NOTHING);
     }
 
     /**
      * Configures the consumers, which read from the remote source, and the producers, which write to the local
      * destination.
      */
-    private void copying(Map<String, String> properties, String flow) {
-        String from = move.source() + ".consumer.";
-        String to = move.destination() + ".producer.";
+    private void putCopySettings(Map<String, String> properties, String flowPrefix) {
+        String consumerPrefix = migration.source() + ".consumer.";
+        String producerPrefix = migration.destination() + ".producer.";
         // Otherwise the records of aborted transactions would become visible as copies.
-        properties.put(from + "isolation.level", "read_committed");
+        properties.put(consumerPrefix + "isolation.level", "read_committed");
         // Let the operating system size the buffer. The default of 64 KiB allows only 1.3 MB/s at a round trip of 50
         // ms.
-        properties.put(from + "receive.buffer.bytes", "-1");
-        properties.put(to + "compression.type", compression());
+        properties.put(consumerPrefix + "receive.buffer.bytes", "-1");
+        properties.put(producerPrefix + "compression.type", compression());
         // Brokers accept requests of up to 100 MiB, and each topic enforces its own record size limit.
-        properties.put(to + "max.request.size", MEBIBYTE * 96 + "");
-        properties.put(to + "buffer.memory", MEBIBYTE * 128 + "");
+        properties.put(producerPrefix + "max.request.size", MEBIBYTE * 96 + "");
+        properties.put(producerPrefix + "buffer.memory", MEBIBYTE * 128 + "");
         // Records and their source offsets are written in one transaction, so a worker that dies commits nothing twice.
         // With one transaction per fetch, the offset records would soon outnumber the data.
-        properties.put(move.destination() + ".exactly.once.source.support", "enabled");
-        properties.put(flow + "transaction.boundary", "interval");
-        properties.put(flow + "transaction.boundary.interval.ms", "2000");
+        properties.put(migration.destination() + ".exactly.once.source.support", "enabled");
+        properties.put(flowPrefix + "transaction.boundary", "interval");
+        properties.put(flowPrefix + "transaction.boundary.interval.ms", "2000");
     }
 
     /**
@@ -187,11 +187,11 @@ public record MirrorSettings(TwoClusterMigration move) {
      * from Kafka 4 on, where every supported client can read it.
      */
     private String compression() {
-        return move.nodes().cluster().version().matches("[0-3]\\..*") ? "lz4" : "zstd";
+        return migration.nodes().cluster().version().matches("[0-3]\\..*") ? "lz4" : "zstd";
     }
 
-    private void following(Map<String, String> properties) {
-        String seconds = String.valueOf(OFFSETS_EVERY.toSeconds());
+    private void putOffsetSyncSettings(Map<String, String> properties) {
+        String seconds = String.valueOf(OFFSET_SYNC_INTERVAL.toSeconds());
         properties.put("sync.group.offsets.enabled", "true");
         properties.put("sync.group.offsets.interval.seconds", seconds);
         properties.put("emit.checkpoints.interval.seconds", seconds);
@@ -206,10 +206,10 @@ public record MirrorSettings(TwoClusterMigration move) {
         properties.put("sync.topic.acls.enabled", "false");
     }
 
-    private void replicas(Map<String, String> properties) {
+    private void putReplicationFactors(Map<String, String> properties) {
         String replicas =
-                String.valueOf(Math.min(REPLICAS, move.nodes().target().size()));
-        for (String topic : new String[] {
+                String.valueOf(Math.min(REPLICAS, migration.nodes().targetNodes().size()));
+        for (String key : new String[] {
             "replication.factor",
             "checkpoints.topic.replication.factor",
             "heartbeats.topic.replication.factor",
@@ -218,7 +218,7 @@ public record MirrorSettings(TwoClusterMigration move) {
             "status.storage.replication.factor",
             "config.storage.replication.factor"
         }) {
-            properties.put(topic, replicas);
+            properties.put(key, replicas);
         }
     }
 }

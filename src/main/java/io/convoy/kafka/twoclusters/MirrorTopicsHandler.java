@@ -5,7 +5,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.MirrorOffsets;
@@ -25,14 +25,14 @@ import java.util.TreeMap;
 @Singleton
 class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KafkaConnections links;
-    private final MirrorKeeper keeper;
+    private final KafkaConnections connections;
+    private final MirrorMakerReconciler reconciler;
 
-    MirrorTopicsHandler(KafkaConnections links, MirrorKeeper keeper) {
-        this.links = links;
-        this.keeper = keeper;
+    MirrorTopicsHandler(KafkaConnections connections, MirrorMakerReconciler reconciler) {
+        this.connections = connections;
+        this.reconciler = reconciler;
     }
 
     @Override
@@ -42,39 +42,39 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
 
     @Override
     public Outcome advance(MirrorTopics step, StepContext context) {
-        DestinationInUse.keep(context.notes());
-        ClusterEndpointAdmin source = links.side(context.cluster(), step.source());
-        Map<PartitionId, LogSpan> logs = source.logs();
-        MirrorOffsets copied = links.side(context.cluster(), step.destination())
-                .mirror(step.source())
-                .offsets();
-        Map<PartitionId, Long> left = MirrorBacklog.find(logs, copied::of, source, step.behind());
-        boolean isLast = step.behind() == 0;
+        DestinationInUse.recordIn(context.notes());
+        TopicAndGroupAdmin source = connections.getTopicAdminForSide(context.cluster(), step.source());
+        Map<PartitionId, LogSpan> logs = source.readLogSpans();
+        MirrorOffsets copiedOffsets = connections.getTopicAdminForSide(context.cluster(), step.destination())
+                .mirrorReader(step.source())
+                .readOffsets();
+        Map<PartitionId, Long> backlog = MirrorBacklog.findBacklog(logs, copiedOffsets::findCopiedOffset, source, step.behind());
+        boolean requiresFullCopy = step.behind() == 0;
         // Unless everything is copied, MirrorMaker must also be healthy: later steps rely on it to copy the remaining
         // records.
-        Optional<MirrorKeeper.Trouble> trouble =
-                left.isEmpty() && isLast ? Optional.empty() : keeper.tend(context.cluster(), context.now());
-        if (left.isEmpty() && trouble.isEmpty()) {
+        Optional<MirrorMakerReconciler.MirrorProblem> problem =
+                backlog.isEmpty() && requiresFullCopy ? Optional.empty() : reconciler.reconcile(context.cluster(), context.now());
+        if (backlog.isEmpty() && problem.isEmpty()) {
             return Outcome.done("MirrorMaker has copied all " + logs.size() + " partitions of " + step.source()
-                    + (isLast ? " to their ends" : " except for " + step.behind() + " records of each at most"));
+                    + (requiresFullCopy ? " to their ends" : " except for " + step.behind() + " records of each at most"));
         }
-        Progress progress = progress(logs, left);
-        return trouble.map(found -> found.outcome(progress.appendDetail(found.detail()), SOON))
-                .orElseGet(() -> new Outcome.Waiting(progress, SOON));
+        Progress progress = toProgress(logs, backlog);
+        return problem.map(mirrorProblem -> mirrorProblem.toOutcome(progress.appendDetail(mirrorProblem.detail()), POLL_INTERVAL))
+                .orElseGet(() -> new Outcome.Waiting(progress, POLL_INTERVAL));
     }
 
-    private static Progress progress(Map<PartitionId, LogSpan> logs, Map<PartitionId, Long> left) {
-        Map<String, Long> byTopic = new TreeMap<>();
-        left.forEach((partition, behind) -> byTopic.merge(partition.topic(), behind, Long::sum));
+    private static Progress toProgress(Map<PartitionId, LogSpan> logs, Map<PartitionId, Long> backlog) {
+        Map<String, Long> backlogByTopic = new TreeMap<>();
+        backlog.forEach((partition, lag) -> backlogByTopic.merge(partition.topic(), lag, Long::sum));
         List<Progress.Part> parts = new ArrayList<>();
-        byTopic.forEach((topic, behind) ->
-                parts.add(new Progress.Part(topic, Plurals.format(behind, "record") + " to copy", OptionalDouble.empty())));
-        long all =
+        backlogByTopic.forEach((topic, lag) ->
+                parts.add(new Progress.Part(topic, Plurals.format(lag, "record") + " to copy", OptionalDouble.empty())));
+        long totalOffsets =
                 logs.values().stream().mapToLong(log -> log.end() - log.start()).sum();
-        long behind = left.values().stream().mapToLong(Long::longValue).sum();
+        long lag = backlog.values().stream().mapToLong(Long::longValue).sum();
         return Progress.of(
-                behind + " of " + all + " records of " + left.size() + " partitions are still to be copied",
-                all == 0 ? 0 : 1 - (double) behind / all,
+                lag + " of " + totalOffsets + " records of " + backlog.size() + " partitions are still to be copied",
+                totalOffsets == 0 ? 0 : 1 - (double) lag / totalOffsets,
                 parts);
     }
 }

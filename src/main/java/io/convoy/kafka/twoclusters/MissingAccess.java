@@ -23,7 +23,7 @@ record MissingAccess(
         Map<ClientQuotaEntity, Map<String, Double>> quotas,
         Set<String> users,
         boolean needsAuthorizer,
-        List<String> untold) {
+        List<String> unreadableRuleTypes) {
 
     static MissingAccess of(AccessRules source, AccessRules destination) {
         List<AclBinding> acls = new ArrayList<>(source.allAcls());
@@ -41,29 +41,29 @@ record MissingAccess(
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                 users,
                 !acls.isEmpty() && destination.acls().isEmpty(),
-                source.untold());
+                source.unsupported());
     }
 
     /** Returns whether Convoy can add any of the missing rules itself. */
-    boolean canBeAdded() {
+    boolean hasAutomaticChanges() {
         return !quotas.isEmpty() || (!acls.isEmpty() && !needsAuthorizer);
     }
 
     /** Describes what the operator has to add by hand; empty if there is nothing. */
-    List<String> forPeople(String destination) {
-        List<String> left = new ArrayList<>();
+    List<String> listManualActions(String destination) {
+        List<String> actions = new ArrayList<>();
         if (needsAuthorizer) {
-            left.add(destination + " has no authorizer, so it would not heed the ACLs of the old cluster ("
+            actions.add(destination + " has no authorizer, so it would not heed the ACLs of the old cluster ("
                     + acls.size() + "). Set authorizer.class.name on its brokers");
         }
         if (!users.isEmpty()) {
-            left.add("Kafka does not reveal the passwords of these SCRAM users. Create them in " + destination + ": "
+            actions.add("Kafka does not reveal the passwords of these SCRAM users. Create them in " + destination + ": "
                     + String.join(", ", users));
         }
-        if (!untold.isEmpty()) {
-            left.add("The old cluster's version does not tell its " + String.join(" and ", untold)
+        if (!unreadableRuleTypes.isEmpty()) {
+            actions.add("The old cluster's version does not tell its " + String.join(" and ", unreadableRuleTypes)
                     + ". Create those that it has in " + destination + " and confirm this step");
         }
-        return left;
+        return actions;
     }
 }

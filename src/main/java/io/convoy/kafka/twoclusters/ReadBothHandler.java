@@ -6,7 +6,7 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.TwoClusterStep.ReadBoth;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -17,12 +17,12 @@ import java.util.List;
 @Singleton
 class ReadBothHandler implements StatelessHandler<ReadBoth> {
 
-    private static final Duration LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
-    ReadBothHandler(KafkaConnections links) {
-        this.links = links;
+    ReadBothHandler(KafkaConnections connections) {
+        this.connections = connections;
     }
 
     @Override
@@ -32,24 +32,24 @@ class ReadBothHandler implements StatelessHandler<ReadBoth> {
 
     @Override
     public Outcome advance(ReadBoth step, StepContext context) {
-        List<GroupState> source = links.side(context.cluster(), step.source()).groups();
-        List<GroupState> destination =
-                links.side(context.cluster(), step.destination()).groups();
-        Readers readers = Readers.compare(source, destination);
-        DestinationInUse.keep(context.notes());
-        return GroupWaivers.raise(
+        List<GroupState> sourceGroups = connections.getTopicAdminForSide(context.cluster(), step.source()).listConsumerGroups();
+        List<GroupState> destinationGroups =
+                connections.getTopicAdminForSide(context.cluster(), step.destination()).listConsumerGroups();
+        GroupCoverage comparison = GroupCoverage.compare(sourceGroups, destinationGroups);
+        DestinationInUse.recordIn(context.notes());
+        return GroupWaivers.raiseObjections(
                         context,
                         "Not every group of " + step.source() + " reads " + step.destination() + " too",
-                        readers.missing(),
-                        LATER)
-                .orElseGet(() -> GroupWaivers.done(evidence(step, readers), readers.missing()));
+                        comparison.problemsByGroup(),
+                        POLL_INTERVAL)
+                .orElseGet(() -> GroupWaivers.completeStep(buildEvidence(step, comparison), comparison.problemsByGroup()));
     }
 
-    private static List<String> evidence(ReadBoth step, Readers readers) {
-        List<String> evidence = new ArrayList<>(readers.present());
-        if (!readers.idle().isEmpty()) {
+    private static List<String> buildEvidence(ReadBoth step, GroupCoverage comparison) {
+        List<String> evidence = new ArrayList<>(comparison.covered());
+        if (!comparison.idle().isEmpty()) {
             evidence.add("Groups without a live member in " + step.source() + ", which are not checked: "
-                    + Objection.names(readers.idle()));
+                    + MigrationBlocker.abbreviateList(comparison.idle()));
         }
         return evidence;
     }

@@ -7,7 +7,7 @@ import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
-import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -21,26 +21,26 @@ import java.util.Optional;
  * stopped changing.
  */
 @Singleton
-class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGroupsHandler.Unchanged> {
+class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGroupsHandler.OffsetStability> {
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** After this time the operator is asked about groups whose offsets are still missing. */
-    private static final Duration USUAL_DELAY = Duration.ofMinutes(2);
+    private static final Duration EXPECTED_DELAY = Duration.ofMinutes(2);
 
     /**
      * Records since when the translated offsets have not changed.
      *
      * @param offsets a digest of the translated offsets
      */
-    record Unchanged(String offsets, Instant since) {}
+    record OffsetStability(String offsets, Instant since) {}
 
-    private final KafkaConnections links;
-    private final MirrorKeeper keeper;
+    private final KafkaConnections connections;
+    private final MirrorMakerReconciler reconciler;
 
-    TranslateGroupsHandler(KafkaConnections links, MirrorKeeper keeper) {
-        this.links = links;
-        this.keeper = keeper;
+    TranslateGroupsHandler(KafkaConnections connections, MirrorMakerReconciler reconciler) {
+        this.connections = connections;
+        this.reconciler = reconciler;
     }
 
     @Override
@@ -49,61 +49,61 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
     }
 
     @Override
-    public Class<Unchanged> memoryType() {
-        return Unchanged.class;
+    public Class<OffsetStability> memoryType() {
+        return OffsetStability.class;
     }
 
     @Override
-    public Outcome advance(TranslateGroups step, StepContext context, StepMemory<Unchanged> memory) {
+    public Outcome advance(TranslateGroups step, StepContext context, StepMemory<OffsetStability> memory) {
         // Unchanged offsets prove nothing while MirrorMaker is not running.
-        Optional<MirrorKeeper.Trouble> silent = keeper.tend(context.cluster(), context.now());
-        if (silent.isPresent()) {
+        Optional<MirrorMakerReconciler.MirrorProblem> problem = reconciler.reconcile(context.cluster(), context.now());
+        if (problem.isPresent()) {
             memory.clear();
-            return silent.get().outcome(Progress.unmeasured(silent.get().detail()), SOON);
+            return problem.get().toOutcome(Progress.unmeasured(problem.get().detail()), POLL_INTERVAL);
         }
-        return compared(step, context, memory);
+        return checkTranslatedOffsets(step, context, memory);
     }
 
-    private Outcome compared(TranslateGroups step, StepContext context, StepMemory<Unchanged> memory) {
-        ReadingView source = links.side(context.cluster(), step.source()).reading();
-        ReadingView destination =
-                links.side(context.cluster(), step.destination()).reading();
-        ReadThereHandler.Subscriptions.add(source.groups(), context.notes());
-        List<GroupState> awaited = source.groups().stream()
+    private Outcome checkTranslatedOffsets(TranslateGroups step, StepContext context, StepMemory<OffsetStability> memory) {
+        ConsumptionSnapshot source = connections.getTopicAdminForSide(context.cluster(), step.source()).readConsumption();
+        ConsumptionSnapshot destination =
+                connections.getTopicAdminForSide(context.cluster(), step.destination()).readConsumption();
+        AwaitTargetConsumersHandler.Subscriptions.recordAssignments(source.groups(), context.notes());
+        List<GroupState> unwaivedGroups = source.groups().stream()
                 .filter(group -> !GroupWaivers.isWaived(group.name(), context))
                 .toList();
-        Translation translation = Translation.of(new ReadingView(source.logs(), awaited), destination, step.prefix());
-        Unchanged offsets = memory.get()
-                .filter(known -> known.offsets().equals(translation.digest()))
-                .orElseGet(() -> new Unchanged(translation.digest(), context.now()));
-        memory.set(offsets);
-        Duration unchanged = Duration.between(offsets.since(), context.now());
-        if (!translation.missing().isEmpty()) {
-            return awaitMissing(step, translation.missing(), context);
+        OffsetTranslation translation = OffsetTranslation.of(new ConsumptionSnapshot(source.logs(), unwaivedGroups), destination, step.prefix());
+        OffsetStability stability = memory.get()
+                .filter(previous -> previous.offsets().equals(translation.digest()))
+                .orElseGet(() -> new OffsetStability(translation.digest(), context.now()));
+        memory.set(stability);
+        Duration stableTime = Duration.between(stability.since(), context.now());
+        if (!translation.missingByGroup().isEmpty()) {
+            return awaitMissingOffsets(step, translation.missingByGroup(), context);
         }
-        return unchanged.compareTo(step.apart()) < 0
+        return stableTime.compareTo(step.apart()) < 0
                 ? Outcome.waiting(
-                        "All groups have offsets there, unchanged for " + unchanged.toSeconds() + " of "
+                        "All groups have offsets there, unchanged for " + stableTime.toSeconds() + " of "
                                 + step.apart().toSeconds() + " s",
-                        SOON)
-                : new Outcome.Done(evidence(translation));
+                        POLL_INTERVAL)
+                : new Outcome.Done(buildEvidence(translation));
     }
 
     /**
      * Waits for missing offsets, and asks the operator after the expected delay. MirrorMaker never translates an offset
      * that lies before the first record it has copied, for example after compaction.
      */
-    private static Outcome awaitMissing(TranslateGroups step, Map<String, String> missing, StepContext context) {
+    private static Outcome awaitMissingOffsets(TranslateGroups step, Map<String, String> missingByGroup, StepContext context) {
         String summary = "Groups without offsets in " + step.destination();
-        return context.now().isBefore(context.attemptStarted().plus(USUAL_DELAY))
-                ? Outcome.waiting(summary + ": " + GroupWaivers.describe(missing), SOON)
-                : GroupWaivers.raise(context, summary + ", which would start there by auto.offset.reset", missing, SOON)
+        return context.now().isBefore(context.attemptStarted().plus(EXPECTED_DELAY))
+                ? Outcome.waiting(summary + ": " + GroupWaivers.describeGroups(missingByGroup), POLL_INTERVAL)
+                : GroupWaivers.raiseObjections(context, summary + ", which would start there by auto.offset.reset", missingByGroup, POLL_INTERVAL)
                         .orElseThrow();
     }
 
-    private static List<String> evidence(Translation translation) {
-        return translation.found().isEmpty()
+    private static List<String> buildEvidence(OffsetTranslation translation) {
+        return translation.translatedGroups().isEmpty()
                 ? List.of("No group that is not waived has offsets to translate")
-                : translation.found();
+                : translation.translatedGroups();
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.inventory.model.MigrationTarget;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.model.ReadingView;
-import io.convoy.kafka.model.TopicShape;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.plan.model.PlannedNode;
 import java.util.List;
@@ -18,10 +18,10 @@ import java.util.Optional;
  * @param sourceState the state of the running source; empty if it could not be read
  * @param accessFailure the reason why it could not be read, if an operator has to fix it
  */
-public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Optional<String> shutOut) {
+public record TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> sourceState, Optional<String> accessFailure) {
 
-    public TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen) {
-        this(nodes, seen, Optional.empty());
+    public TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> sourceState) {
+        this(nodes, sourceState, Optional.empty());
     }
 
     /**
@@ -29,28 +29,28 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
      *
      * @param brokerConfiguration the configuration of the broker with the lowest id
      */
-    public record Seen(KafkaView view, List<TopicShape> topics, ReadingView reading, BrokerFile broker) {
+    public record SourceState(KafkaView view, List<TopicDefinition> topics, ConsumptionSnapshot consumption, BrokerConfiguration brokerConfiguration) {
 
-        public Seen {
+        public SourceState {
             topics = List.copyOf(topics);
         }
 
         /** Creates a snapshot without the broker configuration. */
-        public Seen(KafkaView view, List<TopicShape> topics, ReadingView reading) {
-            this(view, topics, reading, BrokerFile.UNSEEN);
+        public SourceState(KafkaView view, List<TopicDefinition> topics, ConsumptionSnapshot consumption) {
+            this(view, topics, consumption, BrokerConfiguration.UNKNOWN);
         }
     }
 
-    public static TwoClusterMigration of(MovingNodes nodes, ClusterEndpointAdmin source) {
-        KafkaView view = source.look();
-        BrokerFile broker = BrokerFile.ofFirst(source.brokerFiles(
+    public static TwoClusterMigration observe(MigrationNodes nodes, TopicAndGroupAdmin sourceAdmin) {
+        KafkaView view = sourceAdmin.readState();
+        BrokerConfiguration brokerConfiguration = BrokerConfiguration.ofFirstBroker(sourceAdmin.readBrokerFiles(
                 view.brokers().stream().map(KafkaView.LiveBroker::id).toList()));
-        return new TwoClusterMigration(nodes, Optional.of(new Seen(view, source.topics(), source.reading(), broker)));
+        return new TwoClusterMigration(nodes, Optional.of(new SourceState(view, sourceAdmin.listTopics(), sourceAdmin.readConsumption(), brokerConfiguration)));
     }
 
     /** Returns the configuration of an old broker. */
-    public BrokerFile sourceBroker() {
-        return seen.map(Seen::broker).orElse(BrokerFile.UNSEEN);
+    public BrokerConfiguration sourceBroker() {
+        return sourceState.map(SourceState::brokerConfiguration).orElse(BrokerConfiguration.UNKNOWN);
     }
 
     public String source() {
@@ -62,13 +62,13 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
     }
 
     /** Returns the new brokers. Their ids start at 1, because they form a separate cluster. */
-    public List<PlannedBroker> brokers() {
-        return nodes.brokers(1);
+    public List<PlannedBroker> newBrokers() {
+        return nodes.planBrokers(1);
     }
 
     /** Returns the new nodes with their ids, ready to be provisioned. */
-    public List<PlannedNode> numbered() {
-        return nodes.numbered(1);
+    public List<PlannedNode> numberedTargets() {
+        return nodes.numberTargetNodes(1);
     }
 
     /** Returns the number of MirrorMaker workers that the inventory requests; empty means one worker. */
@@ -76,7 +76,7 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
         return nodes.cluster().target().flatMap(MigrationTarget::mirrorWorkers);
     }
 
-    public List<TopicShape> topics() {
-        return seen.map(Seen::topics).orElse(List.of());
+    public List<TopicDefinition> topics() {
+        return sourceState.map(SourceState::topics).orElse(List.of());
     }
 }

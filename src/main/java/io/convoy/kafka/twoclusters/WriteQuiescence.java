@@ -1,7 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,24 +18,24 @@ import java.util.Map;
 record WriteQuiescence(Map<String, Long> written, Instant since, Instant now, List<String> grown) {
 
     /** Compares the snapshot with the previous poll's sample in the step memory, and stores the result there. */
-    static WriteQuiescence of(ReadingView view, Instant now, StepMemory<WriteQuiescence> memory) {
-        Map<String, Long> written = view.written();
-        WriteQuiescence seen = memory.get()
-                .map(earlier -> earlier.next(written, now))
-                .orElseGet(() -> new WriteQuiescence(written, now, now, List.of()));
-        memory.set(seen);
-        return seen;
+    static WriteQuiescence observe(ConsumptionSnapshot view, Instant now, StepMemory<WriteQuiescence> memory) {
+        Map<String, Long> endOffsetSums = view.endOffsetSums();
+        WriteQuiescence updated = memory.get()
+                .map(previous -> previous.withSample(endOffsetSums, now))
+                .orElseGet(() -> new WriteQuiescence(endOffsetSums, now, now, List.of()));
+        memory.set(updated);
+        return updated;
     }
 
-    private WriteQuiescence next(Map<String, Long> seen, Instant at) {
-        List<String> more = seen.entrySet().stream()
+    private WriteQuiescence withSample(Map<String, Long> newSums, Instant sampleTime) {
+        List<String> grownTopics = newSums.entrySet().stream()
                 .filter(topic -> !topic.getValue().equals(written.getOrDefault(topic.getKey(), 0L)))
                 .map(Map.Entry::getKey)
                 .toList();
-        return new WriteQuiescence(seen, more.isEmpty() ? since : at, at, more);
+        return new WriteQuiescence(newSums, grownTopics.isEmpty() ? since : sampleTime, sampleTime, grownTopics);
     }
 
-    Duration length() {
+    Duration quietDuration() {
         return Duration.between(since, now);
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 @Singleton
 class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
 
-    private static final Duration SOON = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
     @Override
     public Class<CleanMetadata> stepType() {
@@ -26,34 +26,34 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
 
     @Override
     public Outcome advance(CleanMetadata step, StepContext context) {
-        List<Endpoint> own = step.servers().stream().map(PlannedServer::parsedEndpoint).toList();
-        List<Endpoint> others = step.others().stream().map(Endpoint::parse).toList();
-        List<String> doubts = new SeparationProof(step.servers(), others, context.run())
-                .look()
-                .doubts();
-        if (!doubts.isEmpty()) {
+        List<Endpoint> newServers = step.servers().stream().map(PlannedServer::parsedEndpoint).toList();
+        List<Endpoint> oldServers = step.others().stream().map(Endpoint::parse).toList();
+        List<String> problems = new SeparationProbe(step.servers(), oldServers, context.run())
+                .collectEvidence()
+                .findProblems();
+        if (!problems.isEmpty()) {
             return new Outcome.Failed(
                     "Nothing was deleted, because Convoy could not prove that the two ensembles are separate: "
-                            + String.join("; ", doubts),
+                            + String.join("; ", problems),
                     false);
         }
-        try (MetadataTree tree = MetadataTree.of(own)) {
-            return clean(tree, step.chroot());
+        try (ZnodeClient znodes = ZnodeClient.connect(newServers)) {
+            return deleteExternalZnodes(znodes, step.chroot());
         }
     }
 
-    private static Outcome clean(MetadataTree tree, String chroot) {
-        List<String> foreign = ForeignZnodes.of(tree, chroot);
-        int before = foreign.stream().mapToInt(tree::count).sum();
-        List<String> left = foreign.stream().filter(path -> !tree.delete(path)).toList();
-        return left.isEmpty()
+    private static Outcome deleteExternalZnodes(ZnodeClient znodes, String chroot) {
+        List<String> externalPaths = ExternalZnodes.findPaths(znodes, chroot);
+        int znodeCount = externalPaths.stream().mapToInt(znodes::countZnodes).sum();
+        List<String> remainingPaths = externalPaths.stream().filter(path -> !znodes.deleteRecursively(path)).toList();
+        return remainingPaths.isEmpty()
                 ? Outcome.done(
                         "The two ensembles are separate: no write in one reaches the other, each reports that it"
                                 + " consists of its own servers only, and no other server follows its leader",
-                        foreign.isEmpty()
+                        externalPaths.isEmpty()
                                 ? "No data of other clusters was left to delete"
-                                : before + " znodes of other clusters deleted, under " + foreign,
-                        tree.count(chroot) + " znodes of the cluster are under " + chroot)
-                : Outcome.waiting("Waiting for sessions of other clusters to expire under " + left, SOON);
+                                : znodeCount + " znodes of other clusters deleted, under " + externalPaths,
+                        znodes.countZnodes(chroot) + " znodes of the cluster are under " + chroot)
+                : Outcome.waiting("Waiting for sessions of other clusters to expire under " + remainingPaths, POLL_INTERVAL);
     }
 }

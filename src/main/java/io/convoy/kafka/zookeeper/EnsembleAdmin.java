@@ -2,10 +2,10 @@ package io.convoy.kafka.zookeeper;
 
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.kafka.client.NotLetInException;
+import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.zookeeper.VotePromotion.Next.Change;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction.Change;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -24,19 +24,19 @@ final class EnsembleAdmin implements AutoCloseable {
      * A configuration version that never exists. A request that names it is always rejected, unless an earlier check
      * rejects it first.
      */
-    private static final long NO_VERSION = Long.MAX_VALUE;
+    private static final long IMPOSSIBLE_CONFIG_VERSION = Long.MAX_VALUE;
 
     /** A server id that never exists. */
-    private static final String NOBODY = "1000";
+    private static final String IMPOSSIBLE_SERVER_ID = "1000";
 
-    private static final int NO_ZNODE_VERSION = Integer.MAX_VALUE;
+    private static final int IMPOSSIBLE_ZNODE_VERSION = Integer.MAX_VALUE;
 
     private final ZooKeeperAdmin client;
-    private final String login;
+    private final String credentialsName;
 
-    private EnsembleAdmin(ZooKeeperAdmin client, String login) {
+    private EnsembleAdmin(ZooKeeperAdmin client, String credentialsName) {
         this.client = client;
-        this.login = login;
+        this.credentialsName = credentialsName;
     }
 
     /**
@@ -44,23 +44,23 @@ final class EnsembleAdmin implements AutoCloseable {
      *
      * @throws KafkaAccessException if the secret cannot be read; the message names only the reference
      */
-    static EnsembleAdmin of(List<Endpoint> servers, SecretReference credentials) {
-        String login = "metadata.credentials (" + credentials + ")";
-        byte[] secret = secret(credentials, login).getBytes(StandardCharsets.UTF_8);
-        ZooKeeperAdmin client = ZooKeeperSession.open(servers, ZooKeeperAdmin::new);
+    static EnsembleAdmin connect(List<Endpoint> servers, SecretReference credentials) {
+        String credentialsName = "metadata.credentials (" + credentials + ")";
+        byte[] secret = readSecret(credentials, credentialsName).getBytes(StandardCharsets.UTF_8);
+        ZooKeeperAdmin client = ZooKeeperSession.connect(servers, ZooKeeperAdmin::new);
         client.addAuthInfo("digest", secret);
-        return new EnsembleAdmin(client, login);
+        return new EnsembleAdmin(client, credentialsName);
     }
 
-    private static String secret(SecretReference credentials, String login) {
+    private static String readSecret(SecretReference credentials, String credentialsName) {
         try {
             String secret = credentials.read(System.getenv());
             if (secret.indexOf(':') < 1) {
-                throw new NotLetInException(login + " is not of the form user:password");
+                throw new KafkaAccessException(credentialsName + " is not of the form user:password");
             }
             return secret;
         } catch (IllegalStateException e) {
-            throw new NotLetInException(login + " cannot be used: " + e.getMessage());
+            throw new KafkaAccessException(credentialsName + " cannot be used: " + e.getMessage());
         }
     }
 
@@ -70,7 +70,7 @@ final class EnsembleAdmin implements AutoCloseable {
      * @throws UnreachableKafkaException if the change was not confirmed; it may have been applied anyway, so the caller
      *     must read the state
      */
-    void carryOut(Change change) {
+    void reconfigure(Change change) {
         try {
             client.reconfigure(
                     change.joining().orElse(null),
@@ -79,8 +79,8 @@ final class EnsembleAdmin implements AutoCloseable {
                     change.version(),
                     new Stat());
         } catch (KeeperException e) {
-            refusal(e.code()).ifPresent(objection -> {
-                throw new NotLetInException(objection.toString());
+            toBlocker(e.code()).ifPresent(blocker -> {
+                throw new KafkaAccessException(blocker.toString());
             });
             throw new UnreachableKafkaException(
                     "ZooKeeper did not confirm the reconfiguration. Convoy checks its state next time", e);
@@ -94,23 +94,23 @@ final class EnsembleAdmin implements AutoCloseable {
      * Returns the reason why ZooKeeper would reject a reconfiguration by this user, if any. The probes change nothing,
      * because they name versions that never exist.
      */
-    Optional<Objection> objection() {
-        return answered(() -> client.reconfigure((String) null, NOBODY, null, NO_VERSION, new Stat()))
-                .or(() -> answered(() -> client.setData(ZooDefs.CONFIG_NODE, new byte[0], NO_ZNODE_VERSION)));
+    Optional<MigrationBlocker> checkReconfigurationAllowed() {
+        return runProbe(() -> client.reconfigure((String) null, IMPOSSIBLE_SERVER_ID, null, IMPOSSIBLE_CONFIG_VERSION, new Stat()))
+                .or(() -> runProbe(() -> client.setData(ZooDefs.CONFIG_NODE, new byte[0], IMPOSSIBLE_ZNODE_VERSION)));
     }
 
     /** A request that ZooKeeper is expected to reject; the exception shows why. */
-    private interface Asking {
-        Object ask() throws KeeperException, InterruptedException;
+    private interface ProbeRequest {
+        Object send() throws KeeperException, InterruptedException;
     }
 
-    private Optional<Objection> answered(Asking asking) {
+    private Optional<MigrationBlocker> runProbe(ProbeRequest probe) {
         try {
-            throw new IllegalStateException("ZooKeeper reports an impossible version: " + asking.ask());
+            throw new IllegalStateException("ZooKeeper reports an impossible version: " + probe.send());
         } catch (KeeperException.BadVersionException | KeeperException.ReconfigInProgress e) {
             return Optional.empty();
         } catch (KeeperException e) {
-            return Optional.of(refusal(e.code())
+            return Optional.of(toBlocker(e.code())
                     .orElseThrow(() -> new UnreachableKafkaException("Whether ZooKeeper may be reconfigured", e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -118,16 +118,16 @@ final class EnsembleAdmin implements AutoCloseable {
         }
     }
 
-    private Optional<Objection> refusal(KeeperException.Code code) {
+    private Optional<MigrationBlocker> toBlocker(KeeperException.Code code) {
         if (code == KeeperException.Code.RECONFIGDISABLED) {
-            return Optional.of(new Objection(
+            return Optional.of(new MigrationBlocker(
                     "ZooKeeper's leader does not allow reconfiguration",
                     "Set reconfigEnabled=true on every server of metadata.servers and restart them one by one,"
                             + " the leader last."));
         }
         return code == KeeperException.Code.NOAUTH
-                ? Optional.of(new Objection(
-                        login + " is not the superuser of ZooKeeper",
+                ? Optional.of(new MigrationBlocker(
+                        credentialsName + " is not the superuser of ZooKeeper",
                         "Start every server of metadata.servers with"
                                 + " -Dzookeeper.DigestAuthenticationProvider.superDigest set to its digest, restarting"
                                 + " them one by one, or correct the credentials."))

@@ -23,15 +23,15 @@ import java.util.function.Predicate;
  * @param members the new servers, with the anchor first
  * @param restartedIds the ids of the servers that have been ordered to start with the new configuration
  */
-record EnsembleFork(List<Member> members, Set<Integer> restarted) {
+record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
 
     EnsembleFork {
         members = List.copyOf(members);
-        restarted = Set.copyOf(restarted);
+        restartedIds = Set.copyOf(restartedIds);
     }
 
     /** The states of a new server during the fork. */
-    enum Running {
+    enum ForkState {
         STOPPED,
         /** The server is an observer of the old ensemble and is connected to its leader. */
         OBSERVES,
@@ -44,109 +44,109 @@ record EnsembleFork(List<Member> members, Set<Integer> restarted) {
     }
 
     /** A new server and its current state. */
-    record Member(PlannedServer server, Running running) {
-        boolean is(Running wished) {
-            return running == wished;
+    record ForkServer(PlannedServer server, ForkState running) {
+        boolean hasState(ForkState expected) {
+            return running == expected;
         }
     }
 
     /** The next action of the fork. */
-    sealed interface Next {
+    sealed interface ForkAction {
         /** Stop a server that is not needed for now. */
-        record Stop(PlannedServer server) implements Next {}
+        record Stop(PlannedServer server) implements ForkAction {}
 
         /** Let the anchor catch up, then stop it. It must be started again at once. */
-        record StopAnchor(PlannedServer server) implements Next {}
+        record StopAnchor(PlannedServer server) implements ForkAction {}
 
         /** Start a server with its new configuration. */
-        record Start(PlannedServer server) implements Next {}
+        record Start(PlannedServer server) implements ForkAction {}
 
         /** These servers were started with the wrong configuration. Ordering the same start again would not help. */
-        record Correct(List<PlannedServer> servers) implements Next {}
+        record Correct(List<PlannedServer> servers) implements ForkAction {}
 
         /** These servers run and have no leader yet. */
-        record AwaitLeader(List<PlannedServer> servers) implements Next {}
+        record AwaitLeader(List<PlannedServer> servers) implements ForkAction {}
 
         /** The fork cannot continue safely in the current state. */
-        record Refuse(String reason) implements Next {}
+        record Refuse(String reason) implements ForkAction {}
 
-        record Forked() implements Next {}
+        record Forked() implements ForkAction {}
     }
 
     /**
      * Returns whether the anchor still observes the old ensemble. While it does, the brokers have a server and the fork
      * can wait for its preconditions.
      */
-    boolean canStillWait() {
-        return anchor().is(Running.OBSERVES);
+    boolean isAnchorObserving() {
+        return anchor().hasState(ForkState.OBSERVES);
     }
 
-    Next next() {
-        List<PlannedServer> wrong = select(
-                member -> member.is(Running.MISCONFIGURED) || (member.is(Running.OBSERVES) && isRestarted(member)));
-        if (!wrong.isEmpty()) {
-            return new Next.Correct(wrong);
+    ForkAction nextAction() {
+        List<PlannedServer> misconfigured = selectServers(
+                member -> member.hasState(ForkState.MISCONFIGURED) || (member.hasState(ForkState.OBSERVES) && isRestarted(member)));
+        if (!misconfigured.isEmpty()) {
+            return new ForkAction.Correct(misconfigured);
         }
-        if (members.stream().allMatch(member -> member.is(Running.VOTES))) {
-            return new Next.Forked();
+        if (members.stream().allMatch(member -> member.hasState(ForkState.VOTES))) {
+            return new ForkAction.Forked();
         }
-        return members.stream().anyMatch(member -> member.is(Running.VOTES)) ? completeEnsemble() : formFirstQuorum();
+        return members.stream().anyMatch(member -> member.hasState(ForkState.VOTES)) ? completeEnsemble() : formFirstQuorum();
     }
 
-    private Next completeEnsemble() {
-        if (anchor().is(Running.OBSERVES)) {
-            return new Next.Refuse(
+    private ForkAction completeEnsemble() {
+        if (anchor().hasState(ForkState.OBSERVES)) {
+            return new ForkAction.Refuse(
                     "New servers have elected a leader while "
                             + anchor().server().node()
                             + " still serves the brokers, so they lack its latest writes. Keep it running. Stop the other new"
                             + " servers and delete the directory version-2 in their dataDir and dataLogDir; the fork then continues");
         }
-        List<PlannedServer> observers = select(member -> member.is(Running.OBSERVES));
+        List<PlannedServer> observers = selectServers(member -> member.hasState(ForkState.OBSERVES));
         if (!observers.isEmpty()) {
-            return new Next.Correct(observers);
+            return new ForkAction.Correct(observers);
         }
-        List<PlannedServer> stopped = select(member -> member.is(Running.STOPPED));
-        return stopped.isEmpty() ? awaitLeader() : new Next.Start(stopped.get(0));
+        List<PlannedServer> stopped = selectServers(member -> member.hasState(ForkState.STOPPED));
+        return stopped.isEmpty() ? awaitLeader() : new ForkAction.Start(stopped.get(0));
     }
 
-    private Next formFirstQuorum() {
-        Member anchor = anchor();
-        List<PlannedServer> old =
-                select(member -> !member.equals(anchor) && !member.is(Running.STOPPED) && !isRestarted(member));
-        if (!old.isEmpty()) {
+    private ForkAction formFirstQuorum() {
+        ForkServer anchor = anchor();
+        List<PlannedServer> notYetStopped =
+                selectServers(member -> !member.equals(anchor) && !member.hasState(ForkState.STOPPED) && !isRestarted(member));
+        if (!notYetStopped.isEmpty()) {
             // A restarted anchor had already caught up before it was stopped.
-            return anchor.is(Running.OBSERVES) || isRestarted(anchor)
-                    ? new Next.Stop(old.get(old.size() - 1))
-                    : new Next.Refuse("Server " + anchor.server().endpoint()
+            return anchor.hasState(ForkState.OBSERVES) || isRestarted(anchor)
+                    ? new ForkAction.Stop(notYetStopped.get(notYetStopped.size() - 1))
+                    : new ForkAction.Refuse("Server " + anchor.server().endpoint()
                             + ", which must have the latest data, does not observe the source's ensemble while other"
                             + " servers still run: start or repair it. The fork waits");
         }
-        if (anchor.is(Running.STOPPED)) {
-            return new Next.Start(anchor.server());
+        if (anchor.hasState(ForkState.STOPPED)) {
+            return new ForkAction.Start(anchor.server());
         }
-        int running = select(member -> !member.is(Running.STOPPED)).size();
-        if (running <= members.size() / 2) {
-            return new Next.Start(select(member -> member.is(Running.STOPPED)).get(0));
+        int runningCount = selectServers(member -> !member.hasState(ForkState.STOPPED)).size();
+        if (runningCount <= members.size() / 2) {
+            return new ForkAction.Start(selectServers(member -> member.hasState(ForkState.STOPPED)).get(0));
         }
         if (isRestarted(anchor)) {
             return awaitLeader();
         }
-        return anchor.is(Running.OBSERVES) ? new Next.StopAnchor(anchor.server()) : new Next.Stop(anchor.server());
+        return anchor.hasState(ForkState.OBSERVES) ? new ForkAction.StopAnchor(anchor.server()) : new ForkAction.Stop(anchor.server());
     }
 
-    private Next awaitLeader() {
-        return new Next.AwaitLeader(select(member -> member.is(Running.LOOKS)));
+    private ForkAction awaitLeader() {
+        return new ForkAction.AwaitLeader(selectServers(member -> member.hasState(ForkState.LOOKS)));
     }
 
-    private Member anchor() {
+    private ForkServer anchor() {
         return members.get(0);
     }
 
-    private boolean isRestarted(Member member) {
-        return restarted.contains(member.server().id());
+    private boolean isRestarted(ForkServer member) {
+        return restartedIds.contains(member.server().id());
     }
 
-    private List<PlannedServer> select(Predicate<Member> condition) {
-        return members.stream().filter(condition).map(Member::server).toList();
+    private List<PlannedServer> selectServers(Predicate<ForkServer> condition) {
+        return members.stream().filter(condition).map(ForkServer::server).toList();
     }
 }

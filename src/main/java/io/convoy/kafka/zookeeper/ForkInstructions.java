@@ -14,21 +14,21 @@ import java.util.stream.Collectors;
  */
 record ForkInstructions(ForkMetadata step, StepContext context) {
 
-    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** Asks the operator to stop a server while the anchor serves the brokers. */
-    Outcome stop(PlannedServer server, String instruction) {
-        return ask(
+    Outcome askToStop(PlannedServer server, String instruction) {
+        return askOperator(
                 "Stop " + server.node(),
                 instruction,
                 "Leave it stopped until Convoy asks for it. Keep the other new ZooKeeper servers as they are.");
     }
 
-    Outcome start(PlannedServer server, String instruction) {
-        return ask(
+    Outcome askToStart(PlannedServer server, String instruction) {
+        return askOperator(
                 "Start " + server.node() + " with its new zoo.cfg",
                 instruction,
-                replace(server) + " Start no other server yet. It serves no requests until a majority, with "
+                describeConfigReplacement(server) + " Start no other server yet. It serves no requests until a majority, with "
                         + step.servers().get(0).node() + ", has the new file.");
     }
 
@@ -36,10 +36,10 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
      * Asks the operator to stop and start the anchor in one instruction, because waiting for Convoy in between would
      * lengthen the outage.
      */
-    Outcome restartAnchor(PlannedServer server) {
-        return ask(
+    Outcome askToRestartAnchor(PlannedServer server) {
+        return askOperator(
                 "Restart " + server.node() + " with its new zoo.cfg",
-                replace(server),
+                describeConfigReplacement(server),
                 "Then stop " + server.node() + " (" + server.endpoint()
                         + ") and start it again at once. The brokers have"
                         + " no ZooKeeper in between: clients keep working, but no partition can get a new leader.",
@@ -47,16 +47,16 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
                         + " ensemble.");
     }
 
-    Outcome correct(List<PlannedServer> servers) {
+    Outcome askToFixConfiguration(List<PlannedServer> servers) {
         return askToRestart(
-                "Not running with the new zoo.cfg: " + names(servers)
+                "Not running with the new zoo.cfg: " + joinNames(servers)
                         + " came back with the old members, as an observer or standalone",
                 servers);
     }
 
-    Outcome noLeader(List<PlannedServer> servers, Duration waited) {
+    Outcome reportNoLeader(List<PlannedServer> servers, Duration waitTime) {
         return askToRestart(
-                names(servers) + " found no leader in " + waited.toSeconds() + " s. Most likely a zoo.cfg still has old"
+                joinNames(servers) + " found no leader in " + waitTime.toSeconds() + " s. Most likely a zoo.cfg still has old"
                         + " server lines, or the quorum and election ports are closed between the new servers",
                 servers);
     }
@@ -65,23 +65,23 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
         return Outcome.NeedsOperator.of(
                 summary,
                 servers.stream()
-                        .map(server -> replace(server) + " Then restart it.")
+                        .map(server -> describeConfigReplacement(server) + " Then restart it.")
                         .toList(),
-                POLL);
+                POLL_INTERVAL);
     }
 
-    private String replace(PlannedServer server) {
+    private String describeConfigReplacement(PlannedServer server) {
         return "Replace the whole zoo.cfg of " + server.node() + " with DIR/" + server.node() + "/" + context.step()
                 + "/zoo.cfg, which 'convoy orders " + context.cluster().name() + " --write DIR' writes. The old"
                 + " server lines, peerType and dynamicConfigFile must go; delete any zoo.cfg.dynamic* file too. Keep the"
                 + " data directory and its myid.";
     }
 
-    private static Outcome ask(String summary, String... instructions) {
-        return Outcome.NeedsOperator.of(summary, List.of(instructions), POLL);
+    private static Outcome askOperator(String summary, String... instructions) {
+        return Outcome.NeedsOperator.of(summary, List.of(instructions), POLL_INTERVAL);
     }
 
-    private static String names(List<PlannedServer> servers) {
+    private static String joinNames(List<PlannedServer> servers) {
         return servers.stream().map(PlannedServer::node).collect(Collectors.joining(", "));
     }
 }

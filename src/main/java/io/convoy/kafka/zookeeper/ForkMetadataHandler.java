@@ -8,9 +8,9 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.zookeeper.EnsembleFork.Member;
-import io.convoy.kafka.zookeeper.EnsembleFork.Next;
-import io.convoy.kafka.zookeeper.EnsembleFork.Running;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkServer;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkAction;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkState;
 import io.convoy.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.provision.ProvisionState;
@@ -30,10 +30,10 @@ import java.util.stream.Collectors;
 
 /** Executes the {@link EnsembleFork}, one stop or start per poll, once no broker needs the old ensemble any more. */
 @Singleton
-class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandler.Restarted> {
+class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandler.ForkProgress> {
 
-    private static final Duration SOON = Duration.ofMillis(300);
-    private static final Duration LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(5);
 
     /** An election takes about a second, and loading a large snapshot takes longer. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
@@ -46,32 +46,32 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      *     between two polls
      * @param electingSince the time since which the running servers have had no leader
      */
-    record Restarted(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
+    record ForkProgress(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
 
-        private static final Restarted NONE = new Restarted(Set.of(), Optional.empty(), Optional.empty());
+        private static final ForkProgress NONE = new ForkProgress(Set.of(), Optional.empty(), Optional.empty());
 
-        private Restarted with(PlannedServer server) {
-            Set<Integer> all = new TreeSet<>(servers);
-            all.add(server.id());
-            return new Restarted(all, restarting, electingSince);
+        private ForkProgress withRestarted(PlannedServer server) {
+            Set<Integer> restartedIds = new TreeSet<>(servers);
+            restartedIds.add(server.id());
+            return new ForkProgress(restartedIds, restarting, electingSince);
         }
 
-        private Restarted withElectingSince(Optional<Instant> since) {
-            return new Restarted(servers, restarting, since);
+        private ForkProgress withElectingSince(Optional<Instant> electionStart) {
+            return new ForkProgress(servers, restarting, electionStart);
         }
     }
 
     private final Function<Cluster, Provisioner> provisioners;
-    private final KafkaConnections links;
+    private final KafkaConnections connections;
 
     @Inject
-    ForkMetadataHandler(ProvisionerSelector provisioners, KafkaConnections links) {
-        this(provisioners::provisionerFor, links);
+    ForkMetadataHandler(ProvisionerSelector provisioners, KafkaConnections connections) {
+        this(provisioners::provisionerFor, connections);
     }
 
-    ForkMetadataHandler(Function<Cluster, Provisioner> provisioners, KafkaConnections links) {
+    ForkMetadataHandler(Function<Cluster, Provisioner> provisioners, KafkaConnections connections) {
         this.provisioners = provisioners;
-        this.links = links;
+        this.connections = connections;
     }
 
     @Override
@@ -80,98 +80,98 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     }
 
     @Override
-    public Class<Restarted> memoryType() {
-        return Restarted.class;
+    public Class<ForkProgress> memoryType() {
+        return ForkProgress.class;
     }
 
     @Override
-    public Outcome advance(ForkMetadata step, StepContext context, StepMemory<Restarted> memory) {
+    public Outcome advance(ForkMetadata step, StepContext context, StepMemory<ForkProgress> memory) {
         Provisioner provisioner = provisioners.apply(context.cluster());
-        Restarted known = memory.get().orElse(Restarted.NONE);
-        List<Member> members = new ArrayList<>();
+        ForkProgress progress = memory.get().orElse(ForkProgress.NONE);
+        List<ForkServer> members = new ArrayList<>();
         for (PlannedServer server : step.servers()) {
-            ProvisionState state = provisioner.look(ForkOrders.orderOf(context.cluster(), step, server));
-            Member member = new Member(
-                    server, observe(step, server, state, known.servers().contains(server.id())));
+            ProvisionState state = provisioner.look(ForkOrders.buildOrder(context.cluster(), step, server));
+            ForkServer member = new ForkServer(
+                    server, readForkState(step, server, state, progress.servers().contains(server.id())));
             members.add(member);
-            if (known.restarting().equals(Optional.of(server.id())) && !member.is(Running.OBSERVES)) {
-                known = known.with(server);
+            if (progress.restarting().equals(Optional.of(server.id())) && !member.hasState(ForkState.OBSERVES)) {
+                progress = progress.withRestarted(server);
             }
         }
-        EnsembleFork fork = new EnsembleFork(members, known.servers());
-        if (fork.canStillWait()) {
-            Optional<String> objection =
-                    new BrokersAtHome(step.brokers(), step.connect()).objection(links.to(context.cluster()));
-            if (objection.isPresent()) {
-                return new Outcome.Blocked(objection.get(), LATER);
+        EnsembleFork fork = new EnsembleFork(members, progress.servers());
+        if (fork.isAnchorObserving()) {
+            Optional<String> blocker =
+                    new BrokersOnNewEnsemble(step.brokers(), step.connect()).findBlocker(connections.getCluster(context.cluster()));
+            if (blocker.isPresent()) {
+                return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
             }
         }
-        Next next = fork.next();
-        memory.set(known.withElectingSince(
-                next instanceof Next.AwaitLeader
-                        ? known.electingSince().or(() -> Optional.of(context.now()))
+        ForkAction nextAction = fork.nextAction();
+        memory.set(progress.withElectingSince(
+                nextAction instanceof ForkAction.AwaitLeader
+                        ? progress.electingSince().or(() -> Optional.of(context.now()))
                         : Optional.empty()));
         try {
-            return act(next, step, context, provisioner, memory);
+            return executeAction(nextAction, step, context, provisioner, memory);
         } catch (UnreachableKafkaException e) {
             // Brokers may not answer until the new ensemble has a leader, so this is not a failure.
-            return Outcome.waiting(String.valueOf(e.getMessage()), SOON);
+            return Outcome.waiting(String.valueOf(e.getMessage()), POLL_INTERVAL);
         }
     }
 
-    private Outcome act(
-            Next next, ForkMetadata step, StepContext context, Provisioner provisioner, StepMemory<Restarted> memory) {
+    private Outcome executeAction(
+            ForkAction nextAction, ForkMetadata step, StepContext context, Provisioner provisioner, StepMemory<ForkProgress> memory) {
         ForkInstructions instructions = new ForkInstructions(step, context);
-        Restarted known = memory.get().orElseThrow();
-        if (next instanceof Next.Stop stop) {
-            ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
+        ForkProgress progress = memory.get().orElseThrow();
+        if (nextAction instanceof ForkAction.Stop stop) {
+            ProvisionState state = provisioner.stop(ForkOrders.buildOrder(context.cluster(), step, stop.server()));
             return state instanceof ProvisionState.ActionRequired action
-                    ? instructions.stop(stop.server(), action.instruction())
-                    : report("Stopping", stop.server(), state);
+                    ? instructions.askToStop(stop.server(), action.instruction())
+                    : toOutcome("Stopping", stop.server(), state);
         }
-        if (next instanceof Next.StopAnchor stop) {
-            MetadataTree.catchUp(stop.server().parsedEndpoint());
-            ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
+        if (nextAction instanceof ForkAction.StopAnchor stop) {
+            ZnodeClient.catchUp(stop.server().parsedEndpoint());
+            ProvisionState state = provisioner.stop(ForkOrders.buildOrder(context.cluster(), step, stop.server()));
             if (state instanceof ProvisionState.ActionRequired) {
                 memory.set(
-                        new Restarted(known.servers(), Optional.of(stop.server().id()), Optional.empty()));
-                return instructions.restartAnchor(stop.server());
+                        new ForkProgress(progress.servers(), Optional.of(stop.server().id()), Optional.empty()));
+                return instructions.askToRestartAnchor(stop.server());
             }
-            return report("Stopping", stop.server(), state);
+            return toOutcome("Stopping", stop.server(), state);
         }
-        if (next instanceof Next.Start start) {
-            ProvisionState state = provisioner.reconfigure(ForkOrders.orderOf(context.cluster(), step, start.server()));
-            memory.set(known.with(start.server()));
+        if (nextAction instanceof ForkAction.Start start) {
+            ProvisionState state = provisioner.reconfigure(ForkOrders.buildOrder(context.cluster(), step, start.server()));
+            memory.set(progress.withRestarted(start.server()));
             return state instanceof ProvisionState.ActionRequired action
-                    ? instructions.start(start.server(), action.instruction())
-                    : report("Starting", start.server(), state);
+                    ? instructions.askToStart(start.server(), action.instruction())
+                    : toOutcome("Starting", start.server(), state);
         }
-        if (next instanceof Next.Correct correct) {
-            return instructions.correct(correct.servers());
+        if (nextAction instanceof ForkAction.Correct correct) {
+            return instructions.askToFixConfiguration(correct.servers());
         }
-        if (next instanceof Next.AwaitLeader election) {
-            Duration waited = Duration.between(known.electingSince().orElseThrow(), context.now());
-            return waited.compareTo(ELECTION_TIMEOUT) < 0
-                    ? Outcome.waiting("Waiting for the new servers to find their leader", SOON)
-                    : instructions.noLeader(election.servers(), ELECTION_TIMEOUT);
+        if (nextAction instanceof ForkAction.AwaitLeader election) {
+            Duration electionTime = Duration.between(progress.electingSince().orElseThrow(), context.now());
+            return electionTime.compareTo(ELECTION_TIMEOUT) < 0
+                    ? Outcome.waiting("Waiting for the new servers to find their leader", POLL_INTERVAL)
+                    : instructions.reportNoLeader(election.servers(), ELECTION_TIMEOUT);
         }
-        return next instanceof Next.Refuse refuse
-                ? new Outcome.Blocked(refuse.reason(), LATER)
-                : whenBrokersAreBack(step, links.to(context.cluster()));
+        return nextAction instanceof ForkAction.Refuse refuse
+                ? new Outcome.Blocked(refuse.reason(), BLOCKED_POLL_INTERVAL)
+                : awaitBrokers(step, connections.getCluster(context.cluster()));
     }
 
-    private static Outcome report(String action, PlannedServer server, ProvisionState state) {
-        String doing = action + " ZooKeeper server " + server.endpoint();
+    private static Outcome toOutcome(String action, PlannedServer server, ProvisionState state) {
+        String description = action + " ZooKeeper server " + server.endpoint();
         return state instanceof ProvisionState.Failed failed
-                ? new Outcome.Blocked(doing + " failed: " + failed.reason(), LATER)
-                : Outcome.waiting(doing, SOON);
+                ? new Outcome.Blocked(description + " failed: " + failed.reason(), BLOCKED_POLL_INTERVAL)
+                : Outcome.waiting(description, POLL_INTERVAL);
     }
 
-    private static Outcome whenBrokersAreBack(ForkMetadata step, LiveCluster live) {
-        List<Integer> alive = live.brokers().ids();
-        List<Integer> missing =
-                step.brokers().stream().filter(id -> !alive.contains(id)).toList();
-        return missing.isEmpty()
+    private static Outcome awaitBrokers(ForkMetadata step, LiveCluster liveCluster) {
+        List<Integer> liveBrokerIds = liveCluster.readLiveBrokers().ids();
+        List<Integer> missingBrokers =
+                step.brokers().stream().filter(id -> !liveBrokerIds.contains(id)).toList();
+        return missingBrokers.isEmpty()
                 ? Outcome.done(
                         "The ZooKeeper servers "
                                 + step.servers().stream()
@@ -179,23 +179,23 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                                         .toList()
                                 + " are a separate ensemble",
                         "All brokers " + step.brokers() + " are registered there")
-                : Outcome.waiting("Brokers " + missing + " have not come back yet", SOON);
+                : Outcome.waiting("Brokers " + missingBrokers + " have not come back yet", POLL_INTERVAL);
     }
 
     /**
      * Determines a server's state. A server whose start was ordered counts as stopped until it answers, so that the
      * anchor is not stopped too early.
      */
-    private static Running observe(ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
+    private static ForkState readForkState(ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
         if (state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent) {
-            return Running.STOPPED;
+            return ForkState.STOPPED;
         }
-        return switch (FourLetterCommands.state(server.parsedEndpoint()).condition()) {
-            case OBSERVER -> Running.OBSERVES;
-            case LEADER, FOLLOWER -> hasOtherMembers(step, server) ? Running.MISCONFIGURED : Running.VOTES;
-            case STANDALONE -> Running.MISCONFIGURED;
-            case SILENT -> isRestarted ? Running.STOPPED : Running.LOOKS;
-            case LOOKING -> Running.LOOKS;
+        return switch (FourLetterCommands.readState(server.parsedEndpoint()).mode()) {
+            case OBSERVER -> ForkState.OBSERVES;
+            case LEADER, FOLLOWER -> hasOtherMembers(step, server) ? ForkState.MISCONFIGURED : ForkState.VOTES;
+            case STANDALONE -> ForkState.MISCONFIGURED;
+            case SILENT -> isRestarted ? ForkState.STOPPED : ForkState.LOOKS;
+            case LOOKING -> ForkState.LOOKS;
         };
     }
 
@@ -205,7 +205,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
         Set<Integer> members =
-                FourLetterCommands.membership(server.parsedEndpoint()).servers().keySet();
+                FourLetterCommands.readMembership(server.parsedEndpoint()).servers().keySet();
         return !members.isEmpty()
                 && !members.equals(
                         step.servers().stream().map(PlannedServer::id).collect(Collectors.toSet()));

@@ -17,27 +17,27 @@ import java.util.Optional;
 class ForkOrders implements OrderSource {
 
     @Override
-    public Optional<ProvisionNodes> reconfiguration(Step step) {
-        return step instanceof ForkMetadata fork ? Optional.of(nodesOf(fork)) : Optional.empty();
+    public Optional<ProvisionNodes> findReconfiguration(Step step) {
+        return step instanceof ForkMetadata fork ? Optional.of(toProvisionStep(fork)) : Optional.empty();
     }
 
-    static NodeOrder orderOf(Cluster cluster, ForkMetadata step, PlannedServer server) {
-        return NodeOrder.of(cluster, nodesOf(step), nodeOf(step, server));
+    static NodeOrder buildOrder(Cluster cluster, ForkMetadata step, PlannedServer server) {
+        return NodeOrder.of(cluster, toProvisionStep(step), toPlannedNode(step, server));
     }
 
-    private static ProvisionNodes nodesOf(ForkMetadata step) {
+    private static ProvisionNodes toProvisionStep(ForkMetadata step) {
         // Plans of earlier releases name only the members, which is not enough to start a server or to check it.
-        Map<String, String> settings = new ServerSettings(Map.of(), Map.of(), false).common();
+        Map<String, String> settings = new ZooKeeperSettings(Map.of(), Map.of(), false).commonSettings();
         settings.putAll(step.settings());
         return new ProvisionNodes(
                 step.datacenter(),
-                MetadataServers.SOFTWARE,
+                ZooKeeperMigration.SOFTWARE,
                 step.version(),
-                step.servers().stream().map(server -> nodeOf(step, server)).toList(),
+                step.servers().stream().map(server -> toPlannedNode(step, server)).toList(),
                 settings);
     }
 
-    private static PlannedNode nodeOf(ForkMetadata step, PlannedServer server) {
+    private static PlannedNode toPlannedNode(ForkMetadata step, PlannedServer server) {
         return new PlannedNode(
                 server.node(),
                 step.datacenter(),

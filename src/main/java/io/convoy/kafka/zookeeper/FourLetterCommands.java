@@ -3,7 +3,7 @@ package io.convoy.kafka.zookeeper;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.EnsembleConfig;
-import io.convoy.kafka.model.ServerState;
+import io.convoy.kafka.model.ZooKeeperServerState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -23,21 +23,21 @@ import java.util.stream.Collectors;
  */
 final class FourLetterCommands {
 
-    private static final int LIMIT_MILLIS = 3_000;
+    private static final int TIMEOUT_MILLIS = 3_000;
 
     /**
      * Matches a line of {@code cons} that has a session. Lines without one are connections that send four-letter
      * commands.
      */
-    private static final Pattern SESSION = Pattern.compile("(?m)^ /(\\S+):\\d+\\[\\d+]\\(.*sid=0x");
+    private static final Pattern SESSION_LINE = Pattern.compile("(?m)^ /(\\S+):\\d+\\[\\d+]\\(.*sid=0x");
 
     private FourLetterCommands() {}
 
-    static ServerState state(Endpoint server) {
+    static ZooKeeperServerState readState(Endpoint server) {
         try {
-            return ServerState.parse(server, ask(server, "srvr"));
+            return ZooKeeperServerState.parse(server, sendCommand(server, "srvr"));
         } catch (IOException e) {
-            return ServerState.silent(server);
+            return ZooKeeperServerState.unreachable(server);
         }
     }
 
@@ -45,9 +45,9 @@ final class FourLetterCommands {
      * Reads the ensemble membership with which the server runs. It has no servers if the server does not answer {@code
      * conf}.
      */
-    static EnsembleConfig membership(Endpoint server) {
+    static EnsembleConfig readMembership(Endpoint server) {
         try {
-            return EnsembleConfig.parse(ask(server, "conf"));
+            return EnsembleConfig.parse(sendCommand(server, "conf"));
         } catch (IOException e) {
             return EnsembleConfig.parse("");
         }
@@ -56,9 +56,9 @@ final class FourLetterCommands {
     /**
      * Reads the server's counters, for example {@code zk_synced_observers}; empty if it does not answer {@code mntr}.
      */
-    static Map<String, String> counters(Endpoint server) {
+    static Map<String, String> readCounters(Endpoint server) {
         try {
-            return ServerState.values(ask(server, "mntr"), "\t");
+            return ZooKeeperServerState.parseKeyValues(sendCommand(server, "mntr"), "\t");
         } catch (IOException e) {
             return Map.of();
         }
@@ -67,17 +67,17 @@ final class FourLetterCommands {
     /**
      * Reads the server's effective settings, for example {@code tickTime}; empty if it does not answer {@code conf}.
      */
-    static Map<String, String> settings(Endpoint server) {
+    static Map<String, String> readSettings(Endpoint server) {
         try {
-            return ServerState.values(ask(server, "conf"), "=");
+            return ZooKeeperServerState.parseKeyValues(sendCommand(server, "conf"), "=");
         } catch (IOException e) {
             return Map.of();
         }
     }
 
     /** Reads the server's id; empty if it does not answer {@code conf}. */
-    static OptionalInt number(Endpoint server) {
-        String id = settings(server).get("serverId");
+    static OptionalInt readServerId(Endpoint server) {
+        String id = readSettings(server).get("serverId");
         return id == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(id));
     }
 
@@ -85,9 +85,9 @@ final class FourLetterCommands {
      * Reads the addresses of the clients that have a session on the server. Returns empty, meaning unknown, if it does
      * not answer {@code cons}.
      */
-    static Optional<Set<String>> clients(Endpoint server) {
+    static Optional<Set<String>> readClientAddresses(Endpoint server) {
         try {
-            return parseClients(ask(server, "cons"));
+            return parseClients(sendCommand(server, "cons"));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -97,9 +97,9 @@ final class FourLetterCommands {
      * Parses the response to {@code cons}. A valid response lists at least the requesting connection, whereas a
      * rejection is a sentence.
      */
-    static Optional<Set<String>> parseClients(String answer) {
-        return answer.startsWith(" /")
-                ? Optional.of(SESSION.matcher(answer)
+    static Optional<Set<String>> parseClients(String response) {
+        return response.startsWith(" /")
+                ? Optional.of(SESSION_LINE.matcher(response)
                         .results()
                         .map(session -> session.group(1))
                         .collect(Collectors.toCollection(TreeSet::new)))
@@ -107,24 +107,24 @@ final class FourLetterCommands {
     }
 
     /** Returns those of the given commands that the server's whitelist allows. */
-    static List<String> allowed(Endpoint server, List<String> commands) {
+    static List<String> listAllowedCommands(Endpoint server, List<String> commands) {
         return commands.stream().filter(command -> isAllowed(server, command)).toList();
     }
 
     private static boolean isAllowed(Endpoint server, String command) {
         try {
-            return !ask(server, command).contains("not in the whitelist");
+            return !sendCommand(server, command).contains("not in the whitelist");
         } catch (IOException e) {
             throw new UnreachableKafkaException(
                     "ZooKeeper at " + server + " does not answer the command " + command, e);
         }
     }
 
-    private static String ask(Endpoint server, String word) throws IOException {
+    private static String sendCommand(Endpoint server, String command) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(server.host(), server.port()), LIMIT_MILLIS);
-            socket.setSoTimeout(LIMIT_MILLIS);
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }

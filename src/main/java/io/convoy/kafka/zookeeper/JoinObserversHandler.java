@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.KafkaStep.JoinObservers;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.provision.SettingsComparison;
@@ -19,7 +19,7 @@ import java.util.Map;
 @Singleton
 class JoinObserversHandler implements StatelessHandler<JoinObservers> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @Override
     public Class<JoinObservers> stepType() {
@@ -28,37 +28,37 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
 
     @Override
     public Outcome advance(JoinObservers step, StepContext context) {
-        Map<PlannedServer, Condition> conditions = new LinkedHashMap<>();
+        Map<PlannedServer, ServerMode> modes = new LinkedHashMap<>();
         step.servers()
-                .forEach(server -> conditions.put(
-                        server, FourLetterCommands.state(server.parsedEndpoint()).condition()));
-        List<String> missing = conditions.entrySet().stream()
-                .filter(entry -> entry.getValue() == Condition.SILENT || entry.getValue() == Condition.LOOKING)
+                .forEach(server -> modes.put(
+                        server, FourLetterCommands.readState(server.parsedEndpoint()).mode()));
+        List<String> notObserving = modes.entrySet().stream()
+                .filter(entry -> entry.getValue() == ServerMode.SILENT || entry.getValue() == ServerMode.LOOKING)
                 .map(entry -> entry.getKey().endpoint())
                 .toList();
-        if (!missing.isEmpty()) {
+        if (!notObserving.isEmpty()) {
             return Outcome.waiting(
-                    missing.size() + " of " + conditions.size() + " servers do not observe the ensemble yet, "
-                            + missing.get(0)
+                    notObserving.size() + " of " + modes.size() + " servers do not observe the ensemble yet, "
+                            + notObserving.get(0)
                             + " among them. If this lasts, check that they reach the quorum and election"
                             + " ports of the old servers",
-                    SOON);
+                    POLL_INTERVAL);
         }
         SettingsComparison comparison = new SettingsComparison();
-        conditions.forEach((server, condition) -> new ObserverCheck(
+        modes.forEach((server, mode) -> new ObserverCheck(
                         server,
-                        condition,
-                        FourLetterCommands.allowed(server.parsedEndpoint(), ServerSettings.COMMANDS),
-                        FourLetterCommands.settings(server.parsedEndpoint()))
+                        mode,
+                        FourLetterCommands.listAllowedCommands(server.parsedEndpoint(), ZooKeeperSettings.REQUIRED_COMMANDS),
+                        FourLetterCommands.readSettings(server.parsedEndpoint()))
                 .addTo(comparison, step.settings().orElse(Map.of())));
         if (comparison.hasCriticalDifferences()) {
             return comparison.toOutcome();
         }
         Provisioning.of(context.cluster()).zooKeeperSettings().forEach(comparison::recordDeliberateChange);
-        step.servers().forEach(server -> MetadataTree.catchUp(server.parsedEndpoint()));
+        step.servers().forEach(server -> ZnodeClient.catchUp(server.parsedEndpoint()));
         List<String> evidence = new ArrayList<>();
         evidence.add(
-                "All " + conditions.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "
+                "All " + modes.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "
                         + String.join(", ", step.voters()) + " and have caught up with its leader");
         evidence.addAll(comparison.evidence());
         return new Outcome.Done(evidence);

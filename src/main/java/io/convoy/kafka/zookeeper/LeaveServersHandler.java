@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.KafkaStep.LeaveServers;
 import io.convoy.plan.model.PlannedServer;
 import jakarta.inject.Singleton;
@@ -18,7 +18,7 @@ import java.util.List;
 @Singleton
 class LeaveServersHandler implements StatelessHandler<LeaveServers> {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @Override
     public Class<LeaveServers> stepType() {
@@ -27,23 +27,23 @@ class LeaveServersHandler implements StatelessHandler<LeaveServers> {
 
     @Override
     public Outcome advance(LeaveServers step, StepContext context) {
-        List<Endpoint> running = step.leaving().stream()
+        List<Endpoint> runningServers = step.leaving().stream()
                 .map(PlannedServer::parsedEndpoint)
-                .filter(server -> !FourLetterCommands.state(server).is(Condition.SILENT))
+                .filter(server -> !FourLetterCommands.readState(server).hasMode(ServerMode.SILENT))
                 .toList();
-        if (!running.isEmpty()) {
-            return Outcome.waiting("ZooKeeper servers " + running + " are still running: stop them", SOON);
+        if (!runningServers.isEmpty()) {
+            return Outcome.waiting("ZooKeeper servers " + runningServers + " are still running: stop them", POLL_INTERVAL);
         }
-        List<String> doubts =
-                SeparationProof.standing(step.servers(), List.of()).doubts();
-        return doubts.isEmpty()
-                ? Outcome.done("The ZooKeeper servers " + names(step.leaving()) + " no longer answer; only "
-                        + names(step.servers()) + " follow the ensemble's leader")
+        List<String> problems =
+                SeparationProbe.readEnsembleState(step.servers(), List.of()).findProblems();
+        return problems.isEmpty()
+                ? Outcome.done("The ZooKeeper servers " + listEndpoints(step.leaving()) + " no longer answer; only "
+                        + listEndpoints(step.servers()) + " follow the ensemble's leader")
                 : Outcome.waiting(
-                        "Of the ensemble of " + names(step.servers()) + ": " + String.join("; ", doubts), SOON);
+                        "Of the ensemble of " + listEndpoints(step.servers()) + ": " + String.join("; ", problems), POLL_INTERVAL);
     }
 
-    private static List<String> names(List<PlannedServer> servers) {
+    private static List<String> listEndpoints(List<PlannedServer> servers) {
         return servers.stream().map(PlannedServer::endpoint).toList();
     }
 }

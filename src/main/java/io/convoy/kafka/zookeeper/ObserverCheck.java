@@ -1,7 +1,7 @@
 package io.convoy.kafka.zookeeper;
 
 import io.convoy.kafka.model.EnsembleConfig;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.provision.SettingsComparison;
 import java.util.List;
@@ -18,32 +18,32 @@ import java.util.stream.Collectors;
  * @param allowedCommands the commands of {@link ZooKeeperSettings#REQUIRED_COMMANDS} that the server answers
  * @param settings the server's response to {@code conf}
  */
-record ObserverCheck(PlannedServer server, Condition condition, List<String> allowed, Map<String, String> settings) {
+record ObserverCheck(PlannedServer server, ServerMode serverMode, List<String> allowedCommands, Map<String, String> settings) {
 
     /** Settings for which a value below the planned one rejects the brokers' connections or shortens their sessions. */
     private static final Set<String> CRITICAL_IF_LOWER = Set.of("maxClientCnxns", "maxSessionTimeout");
 
-    void addTo(SettingsComparison comparison, Map<String, String> ordered) {
+    void addTo(SettingsComparison comparison, Map<String, String> expectedSettings) {
         String node = server.node();
         comparison.compareSetting(
                 node,
-                ServerSettings.WHITELIST,
-                Optional.of("allowing " + String.join(", ", ServerSettings.COMMANDS)),
-                Optional.of("allowing " + String.join(", ", allowed)),
+                ZooKeeperSettings.WHITELIST,
+                Optional.of("allowing " + String.join(", ", ZooKeeperSettings.REQUIRED_COMMANDS)),
+                Optional.of("allowing " + String.join(", ", allowedCommands)),
                 true);
         EnsembleConfig members = parseMembers(settings);
         // In an ensemble that was reconfigured before, a server that the leader does not list follows it without a
         // vote.
-        boolean learns = condition == Condition.OBSERVER
-                || (condition == Condition.FOLLOWER && !members.voters().contains(server.id()));
-        String mode = learns ? "observer" : condition.name().toLowerCase(Locale.ROOT);
+        boolean isNonVoting = serverMode == ServerMode.OBSERVER
+                || (serverMode == ServerMode.FOLLOWER && !members.voters().contains(server.id()));
+        String mode = isNonVoting ? "observer" : serverMode.name().toLowerCase(Locale.ROOT);
         comparison.compareSetting(node, "mode", Optional.of("observer"), Optional.of(mode), true);
         if (settings.isEmpty()) {
             comparison.recordNotChecked(node, "its settings, because it did not answer conf");
             return;
         }
-        comparison.compareSetting(node, "myid", Optional.of(Integer.toString(server.id())), effective("serverId"), true);
-        SortedSet<Integer> voters = parseMembers(ordered).voters();
+        comparison.compareSetting(node, "myid", Optional.of(Integer.toString(server.id())), findActualValue("serverId"), true);
+        SortedSet<Integer> voters = parseMembers(expectedSettings).voters();
         if (!voters.isEmpty()) {
             // An observer that does not know a voter loses the ensemble when that voter becomes leader.
             comparison.compareSetting(
@@ -53,28 +53,28 @@ record ObserverCheck(PlannedServer server, Condition condition, List<String> all
                     Optional.of(members.voters().toString()),
                     true);
         }
-        for (String key : ServerSettings.LIMITS) {
-            String expected = ordered.get(key);
+        for (String key : ZooKeeperSettings.LIMIT_KEYS) {
+            String expected = expectedSettings.get(key);
             if (expected != null) {
-                comparison.compareSetting(node, key, Optional.of(expected), effective(key), isTooLow(key, expected));
+                comparison.compareSetting(node, key, Optional.of(expected), findActualValue(key), isTooLow(key, expected));
             }
         }
         comparison.recordNotChecked(node, "jute.maxbuffer and other system properties, which conf does not report");
     }
 
-    private Optional<String> effective(String key) {
+    private Optional<String> findActualValue(String key) {
         return Optional.ofNullable(settings.get(key));
     }
 
     private boolean isTooLow(String key, String expected) {
         return CRITICAL_IF_LOWER.contains(key)
-                && effective(key)
-                        .filter(actual -> limit(actual) < limit(expected))
+                && findActualValue(key)
+                        .filter(actual -> parseLimit(actual) < parseLimit(expected))
                         .isPresent();
     }
 
     /** Parses a limit, in which zero means unlimited. */
-    private static long limit(String value) {
+    private static long parseLimit(String value) {
         long number = Long.parseLong(value);
         return number <= 0 ? Long.MAX_VALUE : number;
     }

@@ -9,10 +9,10 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.client.NotLetInException;
+import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.zookeeper.VotePromotion.Member;
-import io.convoy.kafka.zookeeper.VotePromotion.Next;
+import io.convoy.kafka.zookeeper.VotePromotion.ObservedServer;
+import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction;
 import io.convoy.plan.model.KafkaStep.PromoteMetadata;
 import io.convoy.plan.model.PlannedServer;
 import jakarta.inject.Inject;
@@ -29,30 +29,30 @@ import java.util.function.Function;
 @Singleton
 class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
-    private static final Duration SOON = Duration.ofMillis(300);
-    private static final Duration LATER = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final KafkaConnections links;
-    private final Reconfiguring reconfiguring;
+    private final KafkaConnections connections;
+    private final Reconfigurer reconfigurer;
 
     /** Submits one membership change to these servers as the superuser. */
-    interface Reconfiguring {
-        void carryOut(Next.Change change, List<Endpoint> servers, SecretReference credentials);
+    interface Reconfigurer {
+        void applyChange(PromotionAction.Change change, List<Endpoint> servers, SecretReference credentials);
     }
 
     @Inject
-    PromoteMetadataHandler(KafkaConnections links) {
-        this(links, PromoteMetadataHandler::reconfigure);
+    PromoteMetadataHandler(KafkaConnections connections) {
+        this(connections, PromoteMetadataHandler::reconfigureAsSuperuser);
     }
 
-    PromoteMetadataHandler(KafkaConnections links, Reconfiguring reconfiguring) {
-        this.links = links;
-        this.reconfiguring = reconfiguring;
+    PromoteMetadataHandler(KafkaConnections connections, Reconfigurer reconfigurer) {
+        this.connections = connections;
+        this.reconfigurer = reconfigurer;
     }
 
-    static void reconfigure(Next.Change change, List<Endpoint> servers, SecretReference credentials) {
-        try (EnsembleAdmin admin = EnsembleAdmin.of(servers, credentials)) {
-            admin.carryOut(change);
+    static void reconfigureAsSuperuser(PromotionAction.Change change, List<Endpoint> servers, SecretReference credentials) {
+        try (EnsembleAdmin admin = EnsembleAdmin.connect(servers, credentials)) {
+            admin.reconfigure(change);
         }
     }
 
@@ -63,104 +63,104 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
     @Override
     public Outcome advance(PromoteMetadata step, StepContext context) {
-        VotePromotion course = new VotePromotion(members(step.servers()), step.settings(), members(step.leaving()));
-        Next next = course.next();
-        if (next instanceof Next.Change change) {
-            return change(change, course, step, context.cluster());
+        VotePromotion promotion = new VotePromotion(readMembers(step.servers()), step.settings(), readMembers(step.leaving()));
+        PromotionAction action = promotion.nextAction();
+        if (action instanceof PromotionAction.Change change) {
+            return applyChangeIfSafe(change, promotion, step, context.cluster());
         }
-        if (next instanceof Next.Refuse refuse) {
-            return new Outcome.Blocked(refuse.reason(), LATER);
+        if (action instanceof PromotionAction.Refuse refuse) {
+            return new Outcome.Blocked(refuse.reason(), BLOCKED_POLL_INTERVAL);
         }
-        return next instanceof Next.Wait wait ? Outcome.waiting(wait.reason(), SOON) : whenNobodyIsLeft(step);
+        return action instanceof PromotionAction.Wait wait ? Outcome.waiting(wait.reason(), POLL_INTERVAL) : completeIfNoClients(step);
     }
 
-    private Outcome change(Next.Change change, VotePromotion course, PromoteMetadata step, Cluster cluster) {
-        Optional<String> objection = new BrokersAtHome(step.brokers(), step.connect()).objection(links.to(cluster));
-        if (objection.isPresent()) {
-            return new Outcome.Blocked(objection.get(), LATER);
+    private Outcome applyChangeIfSafe(PromotionAction.Change change, VotePromotion promotion, PromoteMetadata step, Cluster cluster) {
+        Optional<String> blocker = new BrokersOnNewEnsemble(step.brokers(), step.connect()).findBlocker(connections.getCluster(cluster));
+        if (blocker.isPresent()) {
+            return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
         }
-        Optional<SecretReference> credentials = credentials(cluster);
+        Optional<SecretReference> credentials = findCredentials(cluster);
         if (credentials.isEmpty()) {
             return new Outcome.Blocked(
                     "metadata.credentials in the inventory no longer names a superuser of ZooKeeper: set it again",
-                    LATER);
+                    BLOCKED_POLL_INTERVAL);
         }
         try {
-            reconfiguring.carryOut(change, doors(course), credentials.get());
-        } catch (NotLetInException e) {
-            return new Outcome.Blocked(String.valueOf(e.getMessage()), LATER);
+            reconfigurer.applyChange(change, chooseContactServers(promotion), credentials.get());
+        } catch (KafkaAccessException e) {
+            return new Outcome.Blocked(String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
         } catch (UnreachableKafkaException e) {
-            return Outcome.waiting(String.valueOf(e.getMessage()), SOON);
+            return Outcome.waiting(String.valueOf(e.getMessage()), POLL_INTERVAL);
         }
         return Outcome.waiting(
                 change.leaving()
                         .map(id -> "Server " + id + " gives up its vote")
                         .orElseGet(() ->
                                 "The ensemble takes over " + change.joining().orElse("")),
-                SOON);
+                POLL_INTERVAL);
     }
 
     /**
      * Prefers the old servers, because the new ones may not know the superuser. A server that has lost its vote still
      * forwards requests to the leader.
      */
-    private static List<Endpoint> doors(VotePromotion course) {
-        List<Endpoint> old = serving(course.leaving());
-        return old.isEmpty() ? serving(course.coming()) : old;
+    private static List<Endpoint> chooseContactServers(VotePromotion promotion) {
+        List<Endpoint> oldEndpoints = listServingEndpoints(promotion.oldServers());
+        return oldEndpoints.isEmpty() ? listServingEndpoints(promotion.newServers()) : oldEndpoints;
     }
 
-    private static List<Endpoint> serving(List<Member> members) {
+    private static List<Endpoint> listServingEndpoints(List<ObservedServer> members) {
         return members.stream()
-                .filter(Member::serves)
+                .filter(ObservedServer::isServing)
                 .map(member -> member.server().parsedEndpoint())
                 .toList();
     }
 
-    private static Optional<SecretReference> credentials(Cluster cluster) {
+    private static Optional<SecretReference> findCredentials(Cluster cluster) {
         return cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
                 .flatMap(KafkaMetadata::credentials);
     }
 
-    private static List<Member> members(List<PlannedServer> servers) {
+    private static List<ObservedServer> readMembers(List<PlannedServer> servers) {
         return servers.stream()
-                .map(server -> new Member(
+                .map(server -> new ObservedServer(
                         server,
-                        FourLetterCommands.state(server.parsedEndpoint()).condition(),
-                        FourLetterCommands.membership(server.parsedEndpoint())))
+                        FourLetterCommands.readState(server.parsedEndpoint()).mode(),
+                        FourLetterCommands.readMembership(server.parsedEndpoint())))
                 .toList();
     }
 
-    private static Outcome whenNobodyIsLeft(PromoteMetadata step) {
-        return judgeClients(step, server -> FourLetterCommands.clients(server.parsedEndpoint()));
+    private static Outcome completeIfNoClients(PromoteMetadata step) {
+        return checkRemainingClients(step, server -> FourLetterCommands.readClientAddresses(server.parsedEndpoint()));
     }
 
     /**
      * Blocks the step while an old server reports a client. A server that does not report its clients is named in the
      * evidence as not checked.
      */
-    static Outcome judgeClients(PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {
+    static Outcome checkRemainingClients(PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {
         Set<String> clients = new TreeSet<>();
-        List<PlannedServer> unchecked = new ArrayList<>();
+        List<PlannedServer> uncheckedServers = new ArrayList<>();
         step.leaving()
                 .forEach(server ->
-                        clientsOf.apply(server).ifPresentOrElse(clients::addAll, () -> unchecked.add(server)));
+                        clientsOf.apply(server).ifPresentOrElse(clients::addAll, () -> uncheckedServers.add(server)));
         if (!clients.isEmpty()) {
             return new Outcome.Blocked(
-                    "Clients at " + clients + " still use " + names(step.leaving())
+                    "Clients at " + clients + " still use " + listEndpoints(step.leaving())
                             + ", which will be stopped: give them " + step.connect() + " or stop them",
-                    LATER);
+                    BLOCKED_POLL_INTERVAL);
         }
         return Outcome.done(
-                "The voters of the ensemble are " + names(step.servers())
+                "The voters of the ensemble are " + listEndpoints(step.servers())
                         + ", as each of them reports; one of them is the leader",
-                names(step.leaving())
-                        + (unchecked.isEmpty()
+                listEndpoints(step.leaving())
+                        + (uncheckedServers.isEmpty()
                                 ? " have no vote and no client"
-                                : " have no vote. Not checked: the clients of " + names(unchecked)
+                                : " have no vote. Not checked: the clients of " + listEndpoints(uncheckedServers)
                                         + ", which did not answer the command cons"));
     }
 
-    private static List<String> names(List<PlannedServer> servers) {
+    private static List<String> listEndpoints(List<PlannedServer> servers) {
         return servers.stream().map(PlannedServer::endpoint).toList();
     }
 }

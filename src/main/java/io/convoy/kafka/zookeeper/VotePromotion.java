@@ -1,7 +1,7 @@
 package io.convoy.kafka.zookeeper;
 
 import io.convoy.kafka.model.EnsembleConfig;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.PlannedServer;
 import java.util.Comparator;
 import java.util.List;
@@ -28,16 +28,16 @@ import java.util.stream.Stream;
  * @param serverEntries their reconfiguration entries, keyed by {@code server.N}
  * @param oldServers the servers that are to lose their vote
  */
-record VotePromotion(List<Member> coming, Map<String, String> lines, List<Member> leaving) {
+record VotePromotion(List<ObservedServer> newServers, Map<String, String> serverEntries, List<ObservedServer> oldServers) {
 
     VotePromotion {
-        coming = List.copyOf(coming);
-        lines = Map.copyOf(lines);
-        leaving = List.copyOf(leaving);
+        newServers = List.copyOf(newServers);
+        serverEntries = Map.copyOf(serverEntries);
+        oldServers = List.copyOf(oldServers);
     }
 
     /** A server with its observed mode and the configuration with which it runs. */
-    record Member(PlannedServer server, Condition condition, EnsembleConfig config) {
+    record ObservedServer(PlannedServer server, ServerMode mode, EnsembleConfig config) {
 
         int id() {
             return server.id();
@@ -47,20 +47,20 @@ record VotePromotion(List<Member> coming, Map<String, String> lines, List<Member
             return ids.contains(id());
         }
 
-        boolean serves() {
-            return switch (condition) {
+        boolean isServing() {
+            return switch (mode) {
                 case LEADER, FOLLOWER, OBSERVER -> true;
                 case SILENT, LOOKING, STANDALONE -> false;
             };
         }
 
-        boolean leads() {
-            return condition == Condition.LEADER;
+        boolean isLeader() {
+            return mode == ServerMode.LEADER;
         }
     }
 
     /** The next action of the transfer. */
-    sealed interface Next {
+    sealed interface PromotionAction {
 
         /**
          * Reconfigure the ensemble, provided that its configuration still has this version.
@@ -68,97 +68,97 @@ record VotePromotion(List<Member> coming, Map<String, String> lines, List<Member
          * @param joining the {@code server.N} entry of the server to add
          * @param leaving the id of the server to remove
          */
-        record Change(long version, Optional<String> joining, Optional<Integer> leaving) implements Next {}
+        record Change(long version, Optional<String> joining, Optional<Integer> leaving) implements PromotionAction {}
 
-        record Wait(String reason) implements Next {}
+        record Wait(String reason) implements PromotionAction {}
 
         /** The transfer cannot continue safely in the current state. */
-        record Refuse(String reason) implements Next {}
+        record Refuse(String reason) implements PromotionAction {}
 
-        record Promoted() implements Next {}
+        record Promoted() implements PromotionAction {}
     }
 
-    Next next() {
-        return all().stream()
-                .filter(Member::leads)
+    PromotionAction nextAction() {
+        return allServers().stream()
+                .filter(ObservedServer::isLeader)
                 .max(Comparator.comparing(member -> member.config().version()))
-                .map(this::next)
-                .orElseGet(() -> new Next.Wait("The ensemble has no leader at the moment"));
+                .map(this::nextAction)
+                .orElseGet(() -> new PromotionAction.Wait("The ensemble has no leader at the moment"));
     }
 
-    private Next next(Member leader) {
-        EnsembleConfig now = leader.config();
-        return obstacle(leader, now).or(() -> delay(now)).orElseGet(() -> change(now));
+    private PromotionAction nextAction(ObservedServer leader) {
+        EnsembleConfig config = leader.config();
+        return findRefusal(leader, config).or(() -> findReasonToWait(config)).orElseGet(() -> planVoteChange(config));
     }
 
-    private Optional<Next> obstacle(Member leader, EnsembleConfig now) {
-        if (now.version() < 0) {
-            return Optional.of(new Next.Refuse("Server " + leader.server().endpoint()
+    private Optional<PromotionAction> findRefusal(ObservedServer leader, EnsembleConfig config) {
+        if (config.version() < 0) {
+            return Optional.of(new PromotionAction.Refuse("Server " + leader.server().endpoint()
                     + ", the leader, does not answer the command conf: allow it in 4lw.commands.whitelist"));
         }
-        Set<Integer> strangers = new TreeSet<>(now.servers().keySet());
-        all().forEach(member -> strangers.remove(member.id()));
-        return strangers.isEmpty()
+        Set<Integer> unknownServers = new TreeSet<>(config.servers().keySet());
+        allServers().forEach(member -> unknownServers.remove(member.id()));
+        return unknownServers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Next.Refuse("Servers " + strangers
+                : Optional.of(new PromotionAction.Refuse("Servers " + unknownServers
                         + " are in the ensemble but not in the plan: remove them from the ensemble, or"
                         + " plan again"));
     }
 
-    private Optional<Next> delay(EnsembleConfig now) {
-        Optional<Next> absent = coming.stream()
-                .filter(member -> !member.serves())
+    private Optional<PromotionAction> findReasonToWait(EnsembleConfig config) {
+        Optional<PromotionAction> waitForNewServer = newServers.stream()
+                .filter(member -> !member.isServing())
                 .findFirst()
-                .map(member -> new Next.Wait("Server " + member.server().endpoint() + ", a new voter, is "
-                        + member.condition() + ": votes change only when it serves requests"));
-        return absent.or(() -> all().stream()
+                .map(member -> new PromotionAction.Wait("Server " + member.server().endpoint() + ", a new voter, is "
+                        + member.mode() + ": votes change only when it serves requests"));
+        return waitForNewServer.or(() -> allServers().stream()
                 .filter(member ->
-                        coming.contains(member) || member.isIn(now.servers().keySet()))
-                .filter(member -> member.serves() && member.config().version() != now.version())
+                        newServers.contains(member) || member.isIn(config.servers().keySet()))
+                .filter(member -> member.isServing() && member.config().version() != config.version())
                 .findFirst()
-                .map(member -> new Next.Wait("Server " + member.server().endpoint()
+                .map(member -> new PromotionAction.Wait("Server " + member.server().endpoint()
                         + " has not taken over the ensemble's configuration yet. If this lasts, check that its"
                         + " reconfigEnabled is true and that it answers the command conf")));
     }
 
-    private Next change(EnsembleConfig now) {
-        Optional<Member> voteless =
-                coming.stream().filter(member -> !member.isIn(now.voters())).findFirst();
-        if (voteless.isPresent()) {
-            return admit(voteless.get(), now);
+    private PromotionAction planVoteChange(EnsembleConfig config) {
+        Optional<ObservedServer> nextNewVoter =
+                newServers.stream().filter(member -> !member.isIn(config.voters())).findFirst();
+        if (nextNewVoter.isPresent()) {
+            return addVoter(nextNewVoter.get(), config);
         }
-        return leaving.stream()
-                .filter(member -> member.isIn(now.servers().keySet()))
-                .min(Comparator.comparing(Member::leads).thenComparing(Member::serves))
-                .map(member -> dismiss(member, now))
-                .orElseGet(Next.Promoted::new);
+        return oldServers.stream()
+                .filter(member -> member.isIn(config.servers().keySet()))
+                .min(Comparator.comparing(ObservedServer::isLeader).thenComparing(ObservedServer::isServing))
+                .map(member -> removeVoter(member, config))
+                .orElseGet(PromotionAction.Promoted::new);
     }
 
-    private Next admit(Member member, EnsembleConfig now) {
-        Set<Integer> voters = now.voters();
+    private PromotionAction addVoter(ObservedServer member, EnsembleConfig config) {
+        Set<Integer> voters = config.voters();
         voters.add(member.id());
         String key = "server." + member.id();
-        return ifMostAreUp(
-                voters, new Next.Change(now.version(), Optional.of(key + "=" + lines.get(key)), Optional.empty()));
+        return requireMajorityUp(
+                voters, new PromotionAction.Change(config.version(), Optional.of(key + "=" + serverEntries.get(key)), Optional.empty()));
     }
 
-    private Next dismiss(Member member, EnsembleConfig now) {
-        Set<Integer> voters = now.voters();
+    private PromotionAction removeVoter(ObservedServer member, EnsembleConfig config) {
+        Set<Integer> voters = config.voters();
         voters.remove(member.id());
-        return ifMostAreUp(voters, new Next.Change(now.version(), Optional.empty(), Optional.of(member.id())));
+        return requireMajorityUp(voters, new PromotionAction.Change(config.version(), Optional.empty(), Optional.of(member.id())));
     }
 
-    private Next ifMostAreUp(Set<Integer> voters, Next.Change change) {
-        long up = all().stream()
-                .filter(member -> member.serves() && member.isIn(voters))
+    private PromotionAction requireMajorityUp(Set<Integer> voters, PromotionAction.Change change) {
+        long servingCount = allServers().stream()
+                .filter(member -> member.isServing() && member.isIn(voters))
                 .count();
-        return 2 * up > voters.size()
+        return 2 * servingCount > voters.size()
                 ? change
-                : new Next.Refuse("Of the servers " + voters + ", the next voters, only " + up
+                : new PromotionAction.Refuse("Of the servers " + voters + ", the next voters, only " + servingCount
                         + " are up, which is no majority: start the others again");
     }
 
-    private List<Member> all() {
-        return Stream.concat(coming.stream(), leaving.stream()).toList();
+    private List<ObservedServer> allServers() {
+        return Stream.concat(newServers.stream(), oldServers.stream()).toList();
     }
 }

@@ -16,39 +16,39 @@ import org.apache.zookeeper.ZooKeeper;
 /** Opens ZooKeeper clients and waits until they are connected. */
 final class ZooKeeperSession {
 
-    private static final int SESSION_MILLIS = 15_000;
-    private static final int ANSWER_SECONDS = 10;
+    private static final int SESSION_TIMEOUT_MILLIS = 15_000;
+    private static final int CONNECT_TIMEOUT_SECONDS = 10;
 
     private ZooKeeperSession() {}
 
     /** Creates a ZooKeeper client of a particular class. */
-    interface Opening<C extends ZooKeeper> {
-        C open(String connect, int sessionMillis, Watcher watcher) throws IOException;
+    interface ClientFactory<C extends ZooKeeper> {
+        C create(String connectString, int sessionMillis, Watcher watcher) throws IOException;
     }
 
     /** Returns a client that is connected to any one of these servers. */
-    static <C extends ZooKeeper> C open(List<Endpoint> servers, Opening<C> opening) {
-        String connect = servers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+    static <C extends ZooKeeper> C connect(List<Endpoint> servers, ClientFactory<C> factory) {
+        String connectString = servers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         CompletableFuture<Void> connected = new CompletableFuture<>();
         try {
-            C client = opening.open(connect, SESSION_MILLIS, event -> {
+            C client = factory.create(connectString, SESSION_TIMEOUT_MILLIS, event -> {
                 if (event.getState() == KeeperState.SyncConnected) {
                     connected.complete(null);
                 }
             });
-            await(connected, client, connect);
+            awaitConnection(connected, client, connectString);
             return client;
         } catch (IOException e) {
-            throw new UnreachableKafkaException("ZooKeeper at " + connect + " cannot be reached", e);
+            throw new UnreachableKafkaException("ZooKeeper at " + connectString + " cannot be reached", e);
         }
     }
 
-    private static void await(CompletableFuture<Void> connected, ZooKeeper client, String connect) {
+    private static void awaitConnection(CompletableFuture<Void> connected, ZooKeeper client, String connectString) {
         try {
-            connected.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            connected.get(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             close(client);
-            throw new UnreachableKafkaException("ZooKeeper at " + connect + " does not serve clients at the moment");
+            throw new UnreachableKafkaException("ZooKeeper at " + connectString + " does not serve clients at the moment");
         } catch (InterruptedException e) {
             close(client);
             Thread.currentThread().interrupt();

@@ -8,5 +8,5 @@ import java.util.List;
 /** Checks every new plan against information that planners lack, such as the server's configuration. */
 public interface PlanCheck {
 
-    List<Finding> check(Cluster cluster, ChangePlan plan);
+    List<Finding> checkPlan(Cluster cluster, ChangePlan plan);
 }

@@ -67,7 +67,7 @@ public class PlanService {
         StoredCluster stored = inventory.get(name);
         ChangePlan plan = planners.requirePlannerFor(stored.cluster()).createPlan(stored.fleet(), stored.cluster());
         List<Finding> extraFindings = checks.stream()
-                .flatMap(check -> check.check(stored.cluster(), plan).stream())
+                .flatMap(check -> check.checkPlan(stored.cluster(), plan).stream())
                 .toList();
         return ledger.saveIfChanged(plan.withFindings(extraFindings).withFacts(ProvisioningFacts.of(stored.cluster())), actor);
     }

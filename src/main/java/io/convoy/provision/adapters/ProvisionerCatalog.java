@@ -44,7 +44,7 @@ class ProvisionerCatalog implements PlanCheck {
     }
 
     @Override
-    public List<Finding> check(Cluster cluster, ChangePlan plan) {
+    public List<Finding> checkPlan(Cluster cluster, ChangePlan plan) {
         List<PlannedNode> nodes = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .flatMap(step -> step instanceof ProvisionNodes provision ? provision.nodes().stream() : Stream.empty())

@@ -60,7 +60,7 @@ public class PlanOrders {
         return step instanceof ProvisionNodes provision
                 ? Optional.of(provision)
                 : sources.stream()
-                        .flatMap(source -> source.reconfiguration(step).stream())
+                        .flatMap(source -> source.findReconfiguration(step).stream())
                         .findFirst();
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.kafka.brokers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.inventory.model.Node;
-import io.convoy.kafka.brokers.BrokerDiagnosis.Standing;
+import io.convoy.kafka.brokers.BrokerDiagnosis.NodeRole;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
@@ -22,7 +22,7 @@ class BrokerDiagnosisTest {
 
     @Test
     void aBrokerWhoseReplicasAreInSyncIsFullyAvailable() {
-        ObservedNode seen = diagnosis(PaymentsView.partition(0, 1, 2, 3)).of(THIRD, "dc_old", Standing.PRESENT);
+        ObservedNode seen = diagnosis(PaymentsView.partition(0, 1, 2, 3)).diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
 
         assertThat(seen.lifecycle()).isEqualTo(NodeLifecycle.RUNNING);
         assertThat(seen.fullyAvailable()).isTrue();
@@ -34,11 +34,11 @@ class BrokerDiagnosisTest {
         List<BrokerId> all = List.of(new BrokerId(1), new BrokerId(2), third);
         Set<BrokerId> inSync = Set.of(new BrokerId(1), new BrokerId(2));
 
-        ObservedNode lags = diagnosis(with(Replicas.atRest(all, Optional.of(all.get(0)), inSync)))
-                .of(THIRD, "dc_old", Standing.PRESENT);
+        ObservedNode lags = diagnosis(with(Replicas.withoutReassignment(all, Optional.of(all.get(0)), inSync)))
+                .diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
         ObservedNode leaves = diagnosis(
                         with(new Replicas(all, Optional.of(all.get(0)), inSync, Set.of(), Set.of(third))))
-                .of(THIRD, "dc_old", Standing.PRESENT);
+                .diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
 
         assertThat(lags.fullyAvailable()).isFalse();
         assertThat(lags.reason()).isEqualTo("1 replica is not in sync");
@@ -53,9 +53,9 @@ class BrokerDiagnosisTest {
         BrokerDiagnosis empty = new BrokerDiagnosis(
                 PaymentsView.with(PaymentsView.brokers().subList(0, 2), List.of(PaymentsView.partition(0, 1, 2))));
 
-        assertThat(missed.of(THIRD, "dc_old", Standing.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
-        assertThat(empty.of(THIRD, "dc_old", Standing.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.DELETED);
-        assertThat(empty.of(FOURTH, "dc_new", Standing.TO_COME).lifecycle()).isEqualTo(NodeLifecycle.PLANNED);
+        assertThat(missed.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
+        assertThat(empty.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.DELETED);
+        assertThat(empty.diagnoseNode(FOURTH, "dc_new", NodeRole.TO_COME).lifecycle()).isEqualTo(NodeLifecycle.PLANNED);
     }
 
     private static PartitionState with(Replicas replicas) {

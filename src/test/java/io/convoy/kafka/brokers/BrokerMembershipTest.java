@@ -30,7 +30,7 @@ class BrokerMembershipTest {
                         new LiveBroker(new BrokerId(4), "10.0.0.4", 9092, Optional.empty()),
                         new LiveBroker(new BrokerId(7), "10.0.0.1", 9092, Optional.empty())));
 
-        assertThat(BrokerMembership.ids(List.of(node("10.0.0.1", 1), node("10.0.0.2", 2)), alive))
+        assertThat(BrokerMembership.collectBrokerIds(List.of(node("10.0.0.1", 1), node("10.0.0.2", 2)), alive))
                 .containsExactlyInAnyOrder(1, 2, 7);
     }
 
@@ -39,22 +39,22 @@ class BrokerMembershipTest {
         LiveBrokers alive = new LiveBrokers(
                 "payments", List.of(new LiveBroker(new BrokerId(4), "10.0.0.4", 9092, Optional.empty())));
 
-        assertThat(LateReplicas.staying(Set.of(1, 2), alive, Set.of(new BrokerId(1), new BrokerId(4), new BrokerId(5))))
+        assertThat(LateReplicaMover.listRemainingBrokers(Set.of(1, 2), alive, Set.of(new BrokerId(1), new BrokerId(4), new BrokerId(5))))
                 .containsExactly(4, 5);
     }
 
     @Test
     void aVoterKeepsItsVoteUntilItHasStoppedAndTheOperatorIsToldToStopIt() {
-        assertThat(LateVotes.stopping(1, new ProvisionState.ActionRequired("Stop c1 and keep its data", false)))
+        assertThat(RetiringVoterRemover.awaitStop(1, new ProvisionState.ActionRequired("Stop c1 and keep its data", false)))
                 .get()
                 .isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
                                 needs.request().instructions())
                         .containsExactly("Stop c1 and keep its data"));
-        assertThat(LateVotes.stopping(1, new ProvisionState.Underway("Ending")))
+        assertThat(RetiringVoterRemover.awaitStop(1, new ProvisionState.Underway("Ending")))
                 .containsInstanceOf(Outcome.Waiting.class);
-        assertThat(LateVotes.stopping(1, new ProvisionState.Failed("no route")))
+        assertThat(RetiringVoterRemover.awaitStop(1, new ProvisionState.Failed("no route")))
                 .containsInstanceOf(Outcome.Failed.class);
-        assertThat(LateVotes.stopping(1, new ProvisionState.Stopped("10.0.0.1")))
+        assertThat(RetiringVoterRemover.awaitStop(1, new ProvisionState.Stopped("10.0.0.1")))
                 .isEmpty();
     }
 
@@ -66,14 +66,14 @@ class BrokerMembershipTest {
         List<NodeOrder> orders = step.nodes().stream()
                 .map(node -> NodeOrder.of(cluster, step, node))
                 .toList();
-        EmptyBrokers brokers = new EmptyBrokers(new ProvisionerSelector(() -> new OnlyRunning("old-2")));
+        DrainedBrokerStopper brokers = new DrainedBrokerStopper(new ProvisionerSelector(() -> new OnlyRunning("old-2")));
 
-        assertThat(brokers.stop(cluster, orders))
+        assertThat(brokers.stopBrokers(cluster, orders))
                 .get()
                 .isInstanceOfSatisfying(
                         Outcome.NeedsOperator.class,
                         needs -> assertThat(needs.request().instructions()).containsExactly("Stop old-2"));
-        assertThat(brokers.stop(cluster, orders.subList(0, 1))).containsInstanceOf(Outcome.Waiting.class);
+        assertThat(brokers.stopBrokers(cluster, orders.subList(0, 1))).containsInstanceOf(Outcome.Waiting.class);
     }
 
     /** Answers as the manual provisioner does while one node's port is open. */
@@ -107,8 +107,8 @@ class BrokerMembershipTest {
     void aLargeClusterIsLookedAtLessOftenWhileItsBrokersStop() {
         Outcome stopping = Outcome.waiting("Brokers stop", Duration.ofMillis(500));
 
-        assertThat(BrokerMembership.paced(stopping, 4)).isEqualTo(stopping);
-        assertThat(BrokerMembership.paced(stopping, 120))
+        assertThat(BrokerMembership.extendPollDelay(stopping, 4)).isEqualTo(stopping);
+        assertThat(BrokerMembership.extendPollDelay(stopping, 120))
                 .isEqualTo(Outcome.waiting("Brokers stop", Duration.ofSeconds(15)));
     }
 

@@ -16,7 +16,7 @@ import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /** What somebody else has changed about a Kafka cluster is told from what the plan does, there and back. */
 class ChangedKafkaTest {
 
-    private static final ChangePlan PLAN = SharedClusterPlan.of("demo-kafka", PaymentsView.healthy());
+    private static final ChangePlan PLAN = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.healthy());
 
     private final Map<Integer, LiveBroker> brokers = new TreeMap<>();
     private final Map<String, Replicas> topics = new TreeMap<>();
@@ -184,19 +184,19 @@ class ChangedKafkaTest {
 
     @Test
     void votesThatWentWithTheirBrokersAreNotMissed() {
-        ChangePlan plan = SharedClusterPlan.of(
+        ChangePlan plan = SharedClusterPlanBuilder.build(
                 "demo-kafka", PaymentsView.whoseFileSays(Map.of("controller.quorum.auto.join.enable", "true")));
         int retired = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .map(Object::getClass)
                 .toList()
                 .indexOf(LeaveBrokers.class);
-        List<Quorum.Learner> left = Stream.of(4, 5, 6)
-                .map(id -> new Quorum.Learner(id, new Uuid(1, id)))
+        List<Quorum.QuorumReplica> left = Stream.of(4, 5, 6)
+                .map(id -> new Quorum.QuorumReplica(id, new Uuid(1, id)))
                 .toList();
 
         assertThat(new ExpectedBrokers(new Position(plan, retired, Direction.FORWARD))
-                        .differences(new Quorum(4, left, List.of(), Set.of())))
+                        .findDifferences(new Quorum(4, left, List.of(), Set.of())))
                 .isEmpty();
     }
 
@@ -204,7 +204,7 @@ class ChangedKafkaTest {
     void anotherClusterAtTheSameAddressesIsTold() {
         KafkaView other = new KafkaView("another", List.copyOf(brokers.values()), List.of());
 
-        assertThat(new ExpectedBrokers(first(CheckPartitions.class)).differences(other))
+        assertThat(new ExpectedBrokers(first(CheckPartitions.class)).findDifferences(other))
                 .extracting(Difference::subject)
                 .containsExactly("the cluster's id");
     }
@@ -250,17 +250,17 @@ class ChangedKafkaTest {
         topics.forEach((topic, replicas) ->
                 partitions.add(new PartitionState(new PartitionId(topic, 0), replicas, ByteSize.parse("1MiB"), 1)));
         ExpectedBrokers expected = new ExpectedBrokers(at);
-        String clusterId = KafkaFacts.clusterId(PLAN.facts()).orElseThrow();
+        String clusterId = KafkaFacts.findClusterId(PLAN.facts()).orElseThrow();
         return Stream.of(
-                        expected.differences(new KafkaView(clusterId, List.copyOf(brokers.values()), partitions)),
-                        expected.differences(new Quorum(
+                        expected.findDifferences(new KafkaView(clusterId, List.copyOf(brokers.values()), partitions)),
+                        expected.findDifferences(new Quorum(
                                 1,
                                 voters.stream()
-                                        .map(voter -> new Quorum.Learner(voter, Uuid.randomUuid()))
+                                        .map(voter -> new Quorum.QuorumReplica(voter, Uuid.randomUuid()))
                                         .toList(),
                                 List.of(),
                                 Set.of())),
-                        new ExpectedReplicas(at).differences(partitions))
+                        new ExpectedReplicas(at).findDifferences(partitions))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -272,7 +272,7 @@ class ChangedKafkaTest {
     }
 
     private static Replicas at(int... ids) {
-        return Replicas.atRest(ids(ids), Optional.empty(), Set.of());
+        return Replicas.withoutReassignment(ids(ids), Optional.empty(), Set.of());
     }
 
     private static List<BrokerId> ids(int... ids) {

@@ -20,13 +20,13 @@ class LeaveBrokersTest {
 
     @Test
     void aBrokerThatHasStoppedAndHasNoReplicaMayBeForgotten() {
-        assertThat(LeaveBrokersHandler.obstacle(OLD, Map.of(new BrokerId(4), 12L), alive(4)))
+        assertThat(LeaveBrokersHandler.findObstacle(OLD, Map.of(new BrokerId(4), 12L), alive(4)))
                 .isEmpty();
     }
 
     @Test
     void oneThatIsAliveIsWaitedFor() {
-        assertThat(LeaveBrokersHandler.obstacle(OLD, Map.of(), alive(2, 4)))
+        assertThat(LeaveBrokersHandler.findObstacle(OLD, Map.of(), alive(2, 4)))
                 .get()
                 .isInstanceOfSatisfying(
                         Outcome.Waiting.class,
@@ -35,7 +35,7 @@ class LeaveBrokersTest {
 
     @Test
     void oneThatHasReplicasIsNeverForgottenAliveOrNot() {
-        assertThat(LeaveBrokersHandler.obstacle(OLD, Map.of(new BrokerId(1), 3L), alive(4)))
+        assertThat(LeaveBrokersHandler.findObstacle(OLD, Map.of(new BrokerId(1), 3L), alive(4)))
                 .contains(Outcome.giveUp("Broker 1 (old-1) still has 3 replicas: move them away first"));
     }
 

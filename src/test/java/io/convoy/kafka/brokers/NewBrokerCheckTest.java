@@ -6,7 +6,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.plan.model.PlannedBroker;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class NewBrokerCheckTest {
 
-    private static final BrokerFile OLD =
-            new BrokerFile(Map.of("log.dirs", "/data", "log.retention.hours", "8760"), Set.of());
-    private static final BrokerFile NEW =
-            new BrokerFile(Map.of("log.dirs", "/data", "log.retention.hours", "24"), Set.of());
+    private static final BrokerConfiguration OLD =
+            new BrokerConfiguration(Map.of("log.dirs", "/data", "log.retention.hours", "8760"), Set.of());
+    private static final BrokerConfiguration NEW =
+            new BrokerConfiguration(Map.of("log.dirs", "/data", "log.retention.hours", "24"), Set.of());
     private static final Map<String, String> CHOSEN = Map.of("log.retention.hours", "24");
 
     @Test
@@ -43,12 +43,12 @@ class NewBrokerCheckTest {
 
     @Test
     void nothingPassesWithoutAnOldBrokerToCompareWith() {
-        assertThat(check(Map.of()).compare(PaymentsView.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
+        assertThat(check(Map.of()).compareSettings(PaymentsView.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
                 .isInstanceOf(Outcome.Blocked.class);
     }
 
-    private static Outcome compare(Cluster cluster, Map<String, String> planned, BrokerFile fresh) {
-        return check(planned).compare(cluster, "id", Map.of(new BrokerId(1), OLD), Map.of(new BrokerId(4), fresh));
+    private static Outcome compare(Cluster cluster, Map<String, String> planned, BrokerConfiguration fresh) {
+        return check(planned).compareSettings(cluster, "id", Map.of(new BrokerId(1), OLD), Map.of(new BrokerId(4), fresh));
     }
 
     private static NewBrokerCheck check(Map<String, String> planned) {

@@ -10,11 +10,11 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.planning.DrainOutPlan;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.planning.DrainOutPlanBuilder;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.lab.nodes.KafkaLayout;
@@ -105,11 +105,11 @@ class NewBrokerSettingsIT {
         rig = new KafkaRig(
                         SOURCE,
                         DESTINATION,
-                        SharedClusterPlan.STRATEGY,
+                        SharedClusterPlanBuilder.STRATEGY,
                         new KafkaMetadata(Mode.ZOOKEEPER, ENSEMBLE.endpoints(), Optional.of("/legacy"), List.of()),
                         List.of(new Endpoint("127.24.3.1", 2181)))
                 .reachedBy(ACCESS, Optional.empty());
-        steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
     }
 
     @AfterAll
@@ -129,7 +129,7 @@ class NewBrokerSettingsIT {
                 .contains("inter.broker.protocol.version=2.7", "log.retention.hours=8760")
                 .doesNotContain(OLD.host(), "host.name", "node.id", "broker.rack");
         assertThat(steps.apply("retire-dc_old", RetireNodes.class).ports()).contains(Map.of("PLAINTEXT", 6667));
-        assertThat(rig.move().inherited().running().release()).contains("2.8");
+        assertThat(rig.move().sourceConfiguration().runtime().release()).contains("2.8");
     }
 
     @Test
@@ -185,24 +185,24 @@ class NewBrokerSettingsIT {
     @Order(5)
     void aSecondClusterOfKafka4StartsAsOrderedAndPassesTheCheck() {
         try (KafkaRig newer = rig.withTargetVersion(KafkaLayout.USUAL_VERSION)) {
-            ChangePlan plan = DrainOutPlan.of(
+            ChangePlan plan = DrainOutPlanBuilder.build(
                     "lab",
-                    TwoClusterMigration.of(
-                            MovingNodes.of(newer.cluster()), newer.links().side(newer.cluster(), "dc_old")));
+                    TwoClusterMigration.observe(
+                            MigrationNodes.of(newer.cluster()), newer.links().getTopicAdminForSide(newer.cluster(), "dc_old")));
             LabSteps founding = new LabSteps(plan, newer.cluster());
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
 
             founding.provide("provision-dc_new");
             Outcome outcome = newer.until(
-                    new FoundClusterHandler(newer.links()),
+                    new AwaitNewClusterHandler(newer.links()),
                     founding.apply("found-dc_new", FoundCluster.class),
                     seen -> !(seen instanceof Outcome.Waiting));
 
             assertThat(outcome).isInstanceOf(Outcome.Done.class);
-            assertThat(BrokerFile.ofFirst(newer.links()
-                                    .side(newer.cluster(), "dc_new")
-                                    .brokerFiles(List.of(new BrokerId(1))))
-                            .running()
+            assertThat(BrokerConfiguration.ofFirstBroker(newer.links()
+                                    .getTopicAdminForSide(newer.cluster(), "dc_new")
+                                    .readBrokerFiles(List.of(new BrokerId(1))))
+                            .runtime()
                             .effective())
                     .containsEntry("log.retention.hours", "8760")
                     .containsEntry("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));

@@ -15,18 +15,18 @@ class AccessAdminTest {
 
     @Test
     void aClusterThatIsTooOldToTellIsNoTrouble() {
-        assertThat(AccessAdmin.told("quotas", untold, () -> {
+        assertThat(AccessAdmin.readIfSupported("quotas", untold, () -> {
                     throw new UnreachableKafkaException("asking", new UnsupportedVersionException("too old"));
                 }))
                 .isEmpty();
         assertThat(untold).containsExactly("quotas");
-        assertThat(AccessAdmin.told("users", untold, () -> Map.of("shop", 1))).hasSize(1);
+        assertThat(AccessAdmin.readIfSupported("users", untold, () -> Map.of("shop", 1))).hasSize(1);
         assertThat(untold).hasSize(1);
     }
 
     @Test
     void oneThatDoesNotAnswerIsAskedAgain() {
-        assertThatThrownBy(() -> AccessAdmin.told("quotas", untold, () -> {
+        assertThatThrownBy(() -> AccessAdmin.readIfSupported("quotas", untold, () -> {
                     throw new UnreachableKafkaException("no answer");
                 }))
                 .hasMessage("no answer");

@@ -33,7 +33,7 @@ class HostileKafkaTest {
         try (HostileServer server = new HostileServer(manner)) {
             KafkaConnection way =
                     new KafkaConnection("access", "127.0.0.1:" + server.port(), Optional.empty(), KafkaSecurity.NONE);
-            assertThatThrownBy(() -> connections.once(way, LiveCluster::look))
+            assertThatThrownBy(() -> connections.withTemporaryConnection(way, LiveCluster::readState))
                     .isInstanceOf(UnreachableKafkaException.class);
         }
     }

@@ -27,22 +27,22 @@ import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.TargetBuilder;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.partitions.AssignmentDecisions;
-import io.convoy.kafka.partitions.Canaries;
+import io.convoy.kafka.partitions.CanaryRegistry;
 import io.convoy.kafka.partitions.ImpatientMover;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.partitions.ProducerLatency;
 import io.convoy.kafka.placement.AssignmentDecision;
-import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.throttle.RememberedThrottles;
 import io.convoy.kafka.throttle.ThrottleLeases;
-import io.convoy.kafka.throttle.Throttles;
-import io.convoy.kafka.throttle.Throttling;
+import io.convoy.kafka.throttle.ThrottleLedger;
+import io.convoy.kafka.throttle.ThrottleManager;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.plan.model.Step;
@@ -71,13 +71,13 @@ public final class KafkaRig implements AutoCloseable {
 
     private final KafkaCluster cluster;
     private final KafkaConnections links = new KafkaConnections();
-    private final Canaries canaries = new Canaries(links);
+    private final CanaryRegistry canaries = new CanaryRegistry(links);
     private final AssignmentDecisions settled = new Remembered();
-    private final Throttles throttles = new RememberedThrottles();
+    private final ThrottleLedger throttles = new RememberedThrottles();
     private final StepDriver driver;
 
     public KafkaRig(KafkaLayout source, KafkaLayout destination) {
-        this(source, destination, SharedClusterPlan.STRATEGY);
+        this(source, destination, SharedClusterPlanBuilder.STRATEGY);
     }
 
     public KafkaRig(KafkaLayout source, KafkaLayout destination, String strategy) {
@@ -121,7 +121,7 @@ public final class KafkaRig implements AutoCloseable {
 
     private static KafkaCluster cluster(KafkaLayout source, KafkaMetadata metadata, MigrationTarget target) {
         Ownership standing = new Ownership(Environment.DEVELOPMENT, "standard", Owner.UNKNOWN, Map.of());
-        Endpoint first = new Endpoint(source.addresses().get(0), MovingNodes.PORT);
+        Endpoint first = new Endpoint(source.addresses().get(0), MigrationNodes.DEFAULT_PORT);
         return new KafkaCluster(
                 new ClusterProfile(source.cluster(), source.brokers().version(), standing, Optional.empty()),
                 List.of(datacenter(source, "here")),
@@ -145,7 +145,7 @@ public final class KafkaRig implements AutoCloseable {
         return new KafkaRig(cluster(
                 source,
                 KafkaMetadata.KRAFT,
-                target(source, destination, MirrorMakerPlan.STRATEGY, List.of(), clients)));
+                target(source, destination, MirrorMakerPlanBuilder.STRATEGY, List.of(), clients)));
     }
 
     private static MigrationTarget target(
@@ -238,7 +238,7 @@ public final class KafkaRig implements AutoCloseable {
                 cluster.metadata());
     }
 
-    public Canaries canaries() {
+    public CanaryRegistry canaries() {
         return canaries;
     }
 
@@ -246,7 +246,7 @@ public final class KafkaRig implements AutoCloseable {
         return links;
     }
 
-    public Throttles throttles() {
+    public ThrottleLedger throttles() {
         return throttles;
     }
 
@@ -257,33 +257,33 @@ public final class KafkaRig implements AutoCloseable {
 
     /** Returns a new handler that takes producer latency from the given source instead of the canaries. */
     public MovePartitionsHandler mover(ProducerLatency pulse) {
-        return new MovePartitionsHandler(links, settled, new Throttling(throttles), pulse);
+        return new MovePartitionsHandler(links, settled, new ThrottleManager(throttles), pulse);
     }
 
     /** Returns a new handler that treats a broker as permanently lost after the given downtime. */
     public MovePartitionsHandler mover(Duration forGood) {
-        return ImpatientMover.of(links, settled, new Throttling(throttles), canaries, forGood);
+        return ImpatientMover.of(links, settled, new ThrottleManager(throttles), canaries, forGood);
     }
 
     /** Checks the throttle's lease once, as the monitor does, for a run in this state; empty stands for an unknown run. */
     public void settleThrottle(Optional<RunState> state) {
         new LeaseReconciler(run -> state.map(known -> new LeaseHolders.Holder(known, Optional.empty())))
-                .reconcile(new ThrottleLeases(throttles, new Throttling(throttles), links), cluster);
+                .reconcile(new ThrottleLeases(throttles, new ThrottleManager(throttles), links), cluster);
     }
 
     public KafkaView look() {
-        return patiently(() -> Optional.of(links.to(cluster).look()));
+        return patiently(() -> Optional.of(links.getCluster(cluster).readState()));
     }
 
     public SharedClusterMigration move() {
-        LiveCluster live = links.to(cluster);
+        LiveCluster live = links.getCluster(cluster);
         return patiently(
-                () -> Optional.of(SharedClusterMigration.observed(MovingNodes.of(cluster), live.look(), live.quorum())
-                        .surveyed(live, Instant.now())));
+                () -> Optional.of(SharedClusterMigration.fromSnapshot(MigrationNodes.of(cluster), live.readState(), live.readQuorum())
+                        .withDetails(live, Instant.now())));
     }
 
     public Quorum quorum() {
-        return patiently(() -> links.to(cluster).quorum());
+        return patiently(() -> links.getCluster(cluster).readQuorum());
     }
 
     /** Retries the query until it has a result, because a broker may not answer while the active controller changes. */
@@ -326,12 +326,12 @@ public final class KafkaRig implements AutoCloseable {
         private final Map<RunId, AssignmentDecision> kept = new ConcurrentHashMap<>();
 
         @Override
-        public AssignmentDecision of(RunId run) {
-            return kept.getOrDefault(run, AssignmentDecision.NOTHING);
+        public AssignmentDecision load(RunId run) {
+            return kept.getOrDefault(run, AssignmentDecision.NONE);
         }
 
         @Override
-        public void keep(RunId run, AssignmentDecision settled) {
+        public void save(RunId run, AssignmentDecision settled) {
             kept.put(run, settled);
         }
     }

@@ -3,8 +3,8 @@ package io.convoy.kafka.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.convoy.kafka.model.OtherGroup;
-import io.convoy.kafka.model.OtherGroup.Kind;
+import io.convoy.kafka.model.NonConsumerGroup;
+import io.convoy.kafka.model.NonConsumerGroup.GroupKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -30,9 +30,9 @@ class LiveGroupsTest {
 
         assertThat(others(() -> groups))
                 .containsExactly(
-                        new OtherGroup("mails", Kind.SHARE, false),
-                        new OtherGroup("orders", Kind.SHARE, true),
-                        new OtherGroup("totals", Kind.STREAMS, false));
+                        new NonConsumerGroup("mails", GroupKind.SHARE, false),
+                        new NonConsumerGroup("orders", GroupKind.SHARE, true),
+                        new NonConsumerGroup("totals", GroupKind.STREAMS, false));
     }
 
     @Test
@@ -52,13 +52,13 @@ class LiveGroupsTest {
     }
 
     /** The client's own question, with an answer that no broker has given. */
-    private static List<OtherGroup> others(Supplier<Collection<GroupListing>> answer) {
+    private static List<NonConsumerGroup> others(Supplier<Collection<GroupListing>> answer) {
         Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:1"));
         try {
-            return LiveGroups.others(admin, new KafkaLook.Answers() {
+            return GroupReader.listOtherGroups(admin, new ClusterStateReader.FutureAwaiter() {
                 @Override
                 @SuppressWarnings("unchecked")
-                public <T> T of(KafkaFuture<T> future, String doing) {
+                public <T> T await(KafkaFuture<T> future, String doing) {
                     return (T) answer.get();
                 }
             });

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class MirrorFailureTest {
 
-    private final MirrorFailure.Reading reading = new MirrorFailure.Reading();
+    private final MirrorFailure.StatusCollector reading = new MirrorFailure.StatusCollector();
 
     @Test
     void aFailedTaskIsToldByItsInnermostCauseUntilItRunsAgain() {
@@ -23,7 +23,7 @@ class MirrorFailureTest {
                 "trace":"org.apache.kafka.connect.errors.ConnectException: Unrecoverable\\n\\tat a.B.c\\n\
                 Caused by: org.apache.kafka.common.errors.RecordTooLargeException: The message is 3 MB\\n\\tat d.E.f"}""");
 
-        assertThat(reading.latest())
+        assertThat(reading.findLatestFailure())
                 .contains(new MirrorFailure(
                         "MirrorSourceConnector-1",
                         "10.0.0.1:8083/old->new",
@@ -31,16 +31,16 @@ class MirrorFailureTest {
                         Instant.ofEpochMilli(5)));
 
         write("status-task-MirrorSourceConnector-1", 9, "{\"state\":\"RUNNING\"}");
-        assertThat(reading.latest()).isEmpty();
+        assertThat(reading.findLatestFailure()).isEmpty();
     }
 
     @Test
     void aTaskThatIsGoneHasNotFailed() {
         write("status-task-MirrorSourceConnector-1", 5, "{\"state\":\"FAILED\",\"trace\":\"out of memory\"}");
-        assertThat(reading.latest()).map(MirrorFailure::reason).contains("out of memory");
+        assertThat(reading.findLatestFailure()).map(MirrorFailure::reason).contains("out of memory");
 
         write("status-task-MirrorSourceConnector-1", 6, null);
-        assertThat(reading.latest()).isEmpty();
+        assertThat(reading.findLatestFailure()).isEmpty();
     }
 
     private void write(String key, long at, @Nullable String value) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class MirrorLookTest {
 
     private static final int NOTES = 50;
-    private static final TopicPartition TOPIC = new TopicPartition(MirrorOffsets.topic("old"), 0);
+    private static final TopicPartition TOPIC = new TopicPartition(MirrorOffsets.offsetsTopic("old"), 0);
 
     @Test
     void allNotesOfAMirrorMakerThatHasWorkedForLongAreRead() {
@@ -32,7 +32,7 @@ class MirrorLookTest {
             }
         });
 
-        assertThat(new MirrorLook(() -> reader, "old").offsets().of(new PartitionId("orders", 0)))
+        assertThat(new MirrorStateReader(() -> reader, "old").readOffsets().findCopiedOffset(new PartitionId("orders", 0)))
                 .contains((long) NOTES);
     }
 

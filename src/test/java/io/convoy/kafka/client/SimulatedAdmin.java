@@ -57,7 +57,7 @@ public final class SimulatedAdmin {
         Admin admin = (Admin)
                 Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::answer);
         KafkaConnection way = new KafkaConnection("access", "host:9092", Optional.empty(), KafkaSecurity.NONE);
-        return new LiveCluster(admin, Duration.ofMinutes(1), new Refusals(way, () -> {}));
+        return new LiveCluster(admin, Duration.ofMinutes(1), new KafkaErrorTranslator(way, () -> {}));
     }
 
     /** Returns the topic's settings as a mutable map, which the test may change. */

@@ -30,7 +30,7 @@ class BrokerBeansTest {
             .believe("trust", "broker")
             .believe("distrust", "stranger");
 
-    private final BrokerBeans beans = new BrokerBeans();
+    private final BrokerMetricsReader beans = new BrokerMetricsReader();
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -62,7 +62,7 @@ class BrokerBeansTest {
                 Optional.empty());
         Access access = new Access(List.of(), Optional.empty(), Optional.of(bare), Optional.of(security));
 
-        assertThat(RetiringBrokerUsage.jmx(access).flatMap(Jmx::tls))
+        assertThat(RetiringBrokerUsage.findJmxSettings(access).flatMap(Jmx::tls))
                 .hasValue(new Tls(Optional.of(STORES.store("trust")), Optional.empty(), false));
     }
 

@@ -20,8 +20,8 @@ class ClientFindingsTest {
         ClientInventory one = inventory(List.of(member("orders", "10.0.0.1")), Set.of());
         ClientInventory two = inventory(List.of(member("orders", "10.0.0.7"), member("orders", "10.0.0.8")), Set.of());
 
-        assertThat(new ClientFindings(one, true).list()).isEqualTo(new ClientFindings(two, true).list());
-        assertThat(new ClientFindings(one, true).list())
+        assertThat(new ClientFindings(one, true).listFindings()).isEqualTo(new ClientFindings(two, true).listFindings());
+        assertThat(new ClientFindings(one, true).listFindings())
                 .extracting(Finding::subject)
                 .contains("client orders");
         assertThat(two.describe()).anyMatch(line -> line.contains("orders at 10.0.0.7, orders at 10.0.0.8"));
@@ -32,10 +32,10 @@ class ClientFindingsTest {
         ClientInventory inventory =
                 inventory(List.of(), Set.of(OLD_JAVA, new ClientSoftware("apache-kafka-java", "3.9.2")));
 
-        assertThat(listWarnings(new ClientFindings(inventory, true).listWith(NO_WRITES)))
+        assertThat(listWarnings(new ClientFindings(inventory, true).listFindingsWithWrites(NO_WRITES)))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.message()).endsWith("acks=1 in apache-kafka-java 2.8.2."));
-        assertThat(listWarnings(new ClientFindings(inventory, false).list()))
+        assertThat(listWarnings(new ClientFindings(inventory, false).listFindings()))
                 .extracting(Finding::subject)
                 .containsExactly("client transactional-id=ledger");
     }
@@ -44,7 +44,7 @@ class ClientFindingsTest {
     void topicsOfProducersWithoutIdempotenceAreNamed() {
         NonIdempotentWrites writes = new NonIdempotentWrites(List.of("clicks"), Optional.empty());
 
-        assertThat(listWarnings(new ClientFindings(inventory(List.of(), Set.of()), true).listWith(writes)))
+        assertThat(listWarnings(new ClientFindings(inventory(List.of(), Set.of()), true).listFindingsWithWrites(writes)))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.message()).contains("clicks"));
     }
@@ -55,7 +55,7 @@ class ClientFindingsTest {
                 .mapToObj(id -> member("c" + id, "10.0.0.1"))
                 .toList();
 
-        assertThat(new ClientFindings(inventory(members, Set.of()), true).list())
+        assertThat(new ClientFindings(inventory(members, Set.of()), true).listFindings())
                 .hasSize(31)
                 .last()
                 .satisfies(finding -> assertThat(finding.message()).contains("first 30"));

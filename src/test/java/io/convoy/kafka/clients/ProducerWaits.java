@@ -10,7 +10,7 @@ public final class ProducerWaits {
 
     private ProducerWaits() {}
 
-    public static Optional<ClientLatency> of(Cluster cluster, KafkaConnections links, BrokerBeans beans) {
+    public static Optional<ClientLatency> of(Cluster cluster, KafkaConnections links, BrokerMetricsReader beans) {
         KafkaLatencyProbe probe = new KafkaLatencyProbe(links, beans);
         return probe.supportsCluster(cluster) ? probe.readLatency(cluster) : Optional.empty();
     }

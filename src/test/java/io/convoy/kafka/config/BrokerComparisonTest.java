@@ -3,7 +3,7 @@ package io.convoy.kafka.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.provision.SettingsComparison;
 import java.util.Arrays;
@@ -100,7 +100,7 @@ class BrokerComparisonTest {
 
     @Test
     void aPlannedValueIsExpectedInsteadOfTheSourcesWhicheverSynonymTheSourceUses() {
-        BrokerFile source = broker("log.retention.ms=5");
+        BrokerConfiguration source = broker("log.retention.ms=5");
         Map<String, String> planned = Map.of("log.retention.hours", "24");
 
         assertThat(compare(source, planned, broker("log.retention.hours=24")).hasCriticalDifferences())
@@ -123,18 +123,18 @@ class BrokerComparisonTest {
 
     @Test
     void aNewBrokerThatReportsNothingDoesNotPass() {
-        assertThat(compare(broker(""), Map.of(), BrokerFile.UNSEEN).hasCriticalDifferences())
+        assertThat(compare(broker(""), Map.of(), BrokerConfiguration.UNKNOWN).hasCriticalDifferences())
                 .isTrue();
     }
 
-    private static SettingsComparison compare(BrokerFile source, Map<String, String> planned, BrokerFile fresh) {
+    private static SettingsComparison compare(BrokerConfiguration source, Map<String, String> planned, BrokerConfiguration fresh) {
         BrokerComparison comparison = new BrokerComparison(source, planned);
-        comparison.compare(BROKER, fresh);
+        comparison.compareBroker(BROKER, fresh);
         return comparison.result();
     }
 
     /** A broker with these lines in its file; Kafka hides a value written as {@code ?}. */
-    private static BrokerFile broker(@Nullable String lines) {
+    private static BrokerConfiguration broker(@Nullable String lines) {
         Map<String, String> file = parse("log.dirs=/data " + Objects.requireNonNullElse(lines, ""));
         Set<String> hidden =
                 file.keySet().stream().filter(key -> "?".equals(file.get(key))).collect(Collectors.toSet());
@@ -144,7 +144,7 @@ class BrokerComparisonTest {
         if (file.containsKey("process.roles")) {
             effective.remove("log.message.timestamp.difference.max.ms");
         }
-        return new BrokerFile(file, hidden, List.of(), new BrokerFile.Running(effective, Map.of(), Optional.empty()));
+        return new BrokerConfiguration(file, hidden, List.of(), new BrokerConfiguration.RuntimeSettings(effective, Map.of(), Optional.empty()));
     }
 
     private static Map<String, String> parse(String lines) {

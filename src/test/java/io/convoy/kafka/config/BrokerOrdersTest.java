@@ -9,16 +9,16 @@ import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.planning.DrainOutPlan;
+import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
-import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
+import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.kafka.twoclusters.TwoClustersTest;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The files that new brokers and controllers get, from the source's configuration and the inventory's choices. */
 class BrokerOrdersTest {
 
-    private static final BrokerFile SECURED = new BrokerFile(
+    private static final BrokerConfiguration SECURED = new BrokerConfiguration(
             Map.of(
                     "listeners", "OUT://0.0.0.0:9094,IN://127.21.1.1:19092,CONTROLLER://127.21.1.1:9093",
                     "advertised.listeners", "OUT://old-1.example.com:443,IN://127.21.1.1:19092",
@@ -56,7 +56,7 @@ class BrokerOrdersTest {
                     "log.dirs", "/old"),
             Set.of("ssl.keystore.password", "super.users", "config.providers", "host.name"));
 
-    private static final BrokerFile ON_ZOOKEEPER = new BrokerFile(
+    private static final BrokerConfiguration ON_ZOOKEEPER = new BrokerConfiguration(
             Map.of(
                     "listeners", "PLAINTEXT://127.21.1.1:9092,SSL://127.21.1.1:9093",
                     "zookeeper.connect", "127.21.9.1:2181",
@@ -129,8 +129,8 @@ class BrokerOrdersTest {
     @Test
     void aChoiceThatAClusterWideDefaultOverridesIsABlocker() {
         Map<String, String> dynamic = Map.of("log.retention.ms", "5");
-        BrokerFile source = new BrokerFile(
-                Map.of(), Set.of(), List.of(), new BrokerFile.Running(dynamic, dynamic, Optional.empty()));
+        BrokerConfiguration source = new BrokerConfiguration(
+                Map.of(), Set.of(), List.of(), new BrokerConfiguration.RuntimeSettings(dynamic, dynamic, Optional.empty()));
 
         assertThat(blockers(shared(source, cluster("", Map.of("log.retention.hours", "1")))))
                 .singleElement()
@@ -154,7 +154,7 @@ class BrokerOrdersTest {
     void newerBrokersOnZooKeeperKeepTheProtocolOfTheOldOnes() {
         VersionChange upgrade = new VersionChange("2.8.2", "3.9.2");
 
-        assertThat(InheritedSettings.forSameCluster(BrokerFile.UNSEEN, upgrade, true))
+        assertThat(InheritedSettings.forSameCluster(BrokerConfiguration.UNKNOWN, upgrade, true))
                 .containsEntry("inter.broker.protocol.version", "2.8");
         assertThat(InheritedSettings.forSameCluster(ON_ZOOKEEPER, upgrade, true))
                 .containsEntry("inter.broker.protocol.version", "2.7")
@@ -168,11 +168,11 @@ class BrokerOrdersTest {
                 .mapToObj(number -> new PlannedNode(
                         "n" + number, "r" + number / 10, Optional.empty(), Optional.empty(), Optional.of(number)))
                 .toList();
-        List<PlannedNode> voters = Voters.choose(nodes, Voters.MOST);
+        List<PlannedNode> voters = VoterSelector.selectVoters(nodes, VoterSelector.MAX_VOTERS);
 
         ProvisionNodes step = new BrokerTemplate(
-                        SECURED, SECURED.common(), Map.of(), List.of(new Listener("CONTROLLER", "", 9093)))
-                .brokers("dc_new", "4.3.1", nodes, voters, false);
+                        SECURED, SECURED.commonSettings(), Map.of(), List.of(new Listener("CONTROLLER", "", 9093)))
+                .provisionBrokers("dc_new", "4.3.1", nodes, voters, false);
 
         assertThat(voters).extracting(PlannedNode::name).containsExactly("n0", "n1", "n10", "n11", "n20");
         assertThat(nodes).allSatisfy(node -> {
@@ -187,7 +187,7 @@ class BrokerOrdersTest {
 
     @Test
     void dedicatedControllersListenOnlyAsControllersAndTheOldOnesAreRetiredByThatPort() throws IOException {
-        ChangePlan plan = SharedClusterPlan.of("fleet", PaymentsView.withControllersApart());
+        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", PaymentsView.withControllersApart());
 
         assertThat(serverProperties(plan, "provision-controllers-dc_new", 0))
                 .containsEntry("listeners", "CONTROLLER://127.21.4.1:9093")
@@ -237,7 +237,7 @@ class BrokerOrdersTest {
 
     @Test
     void theOperatorDecidesHowTheControllersOfASecuredZooKeeperSourceAreSecured() {
-        BrokerFile source = new BrokerFile(
+        BrokerConfiguration source = new BrokerConfiguration(
                 Map.of("listeners", "SASL_SSL://127.21.1.1:9092", "security.inter.broker.protocol", "SASL_SSL"),
                 Set.of());
 
@@ -251,7 +251,7 @@ class BrokerOrdersTest {
 
     @Test
     void aManagedSourcePassesOnOnlyItsSettingsAboutDataAndItsAuthorizerIsNotDroppedSilently() throws IOException {
-        BrokerFile strimzi = new BrokerFile(
+        BrokerConfiguration strimzi = new BrokerConfiguration(
                 Map.of(
                         "listeners", "REPLICATION-9091://0.0.0.0:9091",
                         "metric.reporters", "io.strimzi.Reporter",
@@ -286,12 +286,12 @@ class BrokerOrdersTest {
                 like.metadata());
     }
 
-    private static ChangePlan shared(BrokerFile source, Cluster cluster) {
+    private static ChangePlan shared(BrokerConfiguration source, Cluster cluster) {
         SharedClusterMigration healthy = PaymentsView.healthy();
-        return SharedClusterPlan.of(
+        return SharedClusterPlanBuilder.build(
                 "fleet",
                 new SharedClusterMigration(
-                        MovingNodes.of(cluster),
+                        MigrationNodes.of(cluster),
                         healthy.observed(),
                         healthy.quorum(),
                         Optional.empty(),
@@ -299,13 +299,13 @@ class BrokerOrdersTest {
                         healthy.traffic()));
     }
 
-    private static ChangePlan second(BrokerFile source, Cluster cluster) {
-        Seen seen = TwoClustersTest.move().seen().orElseThrow();
-        return DrainOutPlan.of(
+    private static ChangePlan second(BrokerConfiguration source, Cluster cluster) {
+        SourceState seen = TwoClustersTest.move().sourceState().orElseThrow();
+        return DrainOutPlanBuilder.build(
                 "fleet",
                 new TwoClusterMigration(
-                        MovingNodes.of(cluster),
-                        Optional.of(new Seen(seen.view(), seen.topics(), seen.reading(), source))));
+                        MigrationNodes.of(cluster),
+                        Optional.of(new SourceState(seen.view(), seen.topics(), seen.consumption(), source))));
     }
 
     private static List<String> blockers(ChangePlan plan) {

@@ -2,7 +2,7 @@ package io.convoy.kafka.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.plan.model.Finding;
 import java.util.Map;
@@ -13,7 +13,7 @@ class PluginFindingsTest {
 
     @Test
     void whatNewBrokersNeedOnTheirMachinesIsNamed() {
-        BrokerFile file = new BrokerFile(
+        BrokerConfiguration file = new BrokerConfiguration(
                 Map.of(
                         "remote.log.storage.system.enable", "true",
                         "remote.log.storage.manager.class.path", "/opt/tiered/*",
@@ -29,19 +29,19 @@ class PluginFindingsTest {
                 .contains("authorizer.class.name=com.example.Authorizer")
                 .doesNotContain("principal.builder");
         assertThat(PluginFindings.of(file).get(1).remedy()).contains("/opt/tiered/*");
-        assertThat(PluginFindings.of(new BrokerFile(Map.of("num.io.threads", "8"), Set.of())))
+        assertThat(PluginFindings.of(new BrokerConfiguration(Map.of("num.io.threads", "8"), Set.of())))
                 .isEmpty();
     }
 
     @Test
     void brokersThatAreNotConfiguredAlikeAreNamedWithTheirValues() {
-        BrokerFile file = BrokerFile.ofFirst(Map.of(
-                new BrokerId(1), new BrokerFile(Map.of("num.io.threads", "8", "log.dirs", "/a"), Set.of()),
-                new BrokerId(2), new BrokerFile(Map.of("num.io.threads", "16", "log.dirs", "/b"), Set.of()),
-                new BrokerId(3), new BrokerFile(Map.of("num.io.threads", "8", "log.dirs", "/c"), Set.of())));
+        BrokerConfiguration file = BrokerConfiguration.ofFirstBroker(Map.of(
+                new BrokerId(1), new BrokerConfiguration(Map.of("num.io.threads", "8", "log.dirs", "/a"), Set.of()),
+                new BrokerId(2), new BrokerConfiguration(Map.of("num.io.threads", "16", "log.dirs", "/b"), Set.of()),
+                new BrokerId(3), new BrokerConfiguration(Map.of("num.io.threads", "8", "log.dirs", "/c"), Set.of())));
 
         assertThat(file.settings()).containsEntry("num.io.threads", "8");
-        assertThat(file.differing()).containsExactly("num.io.threads 16 (2) and 8 (1, 3)");
+        assertThat(file.differingSettings()).containsExactly("num.io.threads 16 (2) and 8 (1, 3)");
         assertThat(PluginFindings.of(file)).extracting(Finding::subject).containsExactly("settings");
     }
 }

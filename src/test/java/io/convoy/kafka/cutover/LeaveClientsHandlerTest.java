@@ -146,12 +146,12 @@ class LeaveClientsHandlerTest {
         cluster.poll();
         cluster.pass(Duration.ofSeconds(26));
         cluster.poll();
-        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quiet()).isEqualTo(Duration.ofSeconds(14));
+        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration()).isEqualTo(Duration.ofSeconds(14));
 
         cluster.pass(Duration.ofMinutes(2));
         cluster.poll();
 
-        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quiet()).isZero();
+        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration()).isZero();
     }
 
     @Test

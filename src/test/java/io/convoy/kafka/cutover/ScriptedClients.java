@@ -21,7 +21,7 @@ import io.convoy.kafka.clients.ProducerSample;
 import io.convoy.kafka.clients.ProducerTrace;
 import io.convoy.kafka.clients.RequestSample;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
@@ -54,13 +54,13 @@ final class ScriptedClients implements ClientSampler {
     final Set<Integer> liveBrokers = new HashSet<>(Set.of(1, 2, 3, 4, 5, 6));
     Optional<String> producerFailure = Optional.empty();
 
-    private final ChangePlan plan = SharedClusterPlan.of("demo-kafka", PaymentsView.healthy());
+    private final ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.healthy());
     private final Cluster cluster = PaymentsView.cluster();
     private final RunNotes notes = JsonNotes.empty();
     private Instant now = Instant.parse("2026-11-21T10:00:00Z");
 
     @Override
-    public ClientSample sample(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
+    public ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
         List<ProducerTrace> traces = producers.entrySet().stream()
                 .map(producer -> new ProducerTrace(
                         producer.getKey(),

@@ -9,7 +9,7 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.Node;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
@@ -31,7 +31,7 @@ class DiscoveredKafkaTest {
 
     @Test
     void aRunningClusterBecomesOneOfTheInventory() {
-        KafkaCluster cluster = DiscoveredKafka.of(view(), Optional.empty(), FACTS, WAY);
+        KafkaCluster cluster = KafkaToInventoryMapper.toCluster(view(), Optional.empty(), FACTS, WAY);
 
         assertThat(cluster.name().value()).isEqualTo("kafka-mkq1-x");
         assertThat(cluster.dataSize()).contains(ByteSize.parse("2GiB"));
@@ -50,22 +50,22 @@ class DiscoveredKafkaTest {
     void whoRunsItsBrokersBecomesALabel() {
         BrokerFacts facts = new BrokerFacts("4.3", false, "", 0, Map.of("REPLICATION-9091", "SSL", "TLS-9093", "SSL"));
 
-        assertThat(DiscoveredKafka.of(view(), Optional.empty(), facts, WAY).labels())
+        assertThat(KafkaToInventoryMapper.toCluster(view(), Optional.empty(), facts, WAY).labels())
                 .containsEntry("brokers-run-by", "strimzi");
-        assertThat(DiscoveredKafka.of(view(), Optional.empty(), FACTS, WAY).labels())
+        assertThat(KafkaToInventoryMapper.toCluster(view(), Optional.empty(), FACTS, WAY).labels())
                 .doesNotContainKey("brokers-run-by");
     }
 
     @Test
     void aPinnedProtocolIsTheVersionOnlyAsAMarkedGuess() {
         Map<String, String> pinned = Map.of("inter.broker.protocol.version", "2.3-IV1");
-        BrokerFile revealing = new BrokerFile(
-                pinned, Set.of(), List.of(), new BrokerFile.Running(pinned, Map.of(), Optional.of("2.8")));
+        BrokerConfiguration revealing = new BrokerConfiguration(
+                pinned, Set.of(), List.of(), new BrokerConfiguration.RuntimeSettings(pinned, Map.of(), Optional.of("2.8")));
 
         KafkaCluster known =
-                DiscoveredKafka.of(view(), Optional.empty(), BrokerFacts.of(revealing, Optional.empty(), 0), WAY);
-        KafkaCluster guessed = DiscoveredKafka.of(
-                view(), Optional.empty(), BrokerFacts.of(new BrokerFile(pinned, Set.of()), Optional.empty(), 0), WAY);
+                KafkaToInventoryMapper.toCluster(view(), Optional.empty(), BrokerFacts.of(revealing, Optional.empty(), 0), WAY);
+        KafkaCluster guessed = KafkaToInventoryMapper.toCluster(
+                view(), Optional.empty(), BrokerFacts.of(new BrokerConfiguration(pinned, Set.of()), Optional.empty(), 0), WAY);
 
         assertThat(known.version()).isEqualTo("2.8");
         assertThat(known.labels()).doesNotContainKey("version-guessed-from");
@@ -76,7 +76,7 @@ class DiscoveredKafkaTest {
     private static KafkaView view() {
         BrokerId one = new BrokerId(1);
         BrokerId two = new BrokerId(2);
-        Replicas replicas = Replicas.atRest(List.of(one, two), Optional.of(one), Set.of(one, two));
+        Replicas replicas = Replicas.withoutReassignment(List.of(one, two), Optional.of(one), Set.of(one, two));
         return new KafkaView(
                 "MkQ1_x",
                 List.of(

@@ -9,14 +9,14 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.model.ServerState.Condition;
-import io.convoy.kafka.planning.DrainOutPlan;
-import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
+import io.convoy.kafka.planning.DrainOutPlanBuilder;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.sharedcluster.ZooKeeperPlanTest;
 import io.convoy.kafka.twoclusters.TwoClustersTest;
-import io.convoy.kafka.zookeeper.Promotion;
+import io.convoy.kafka.zookeeper.PromotionAssessment;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.plan.model.PlannedStep;
@@ -49,13 +49,13 @@ class KafkaModelTest {
 
     @Test
     void eachDeletionHasOneGuardAndNoOtherStepHasAny() {
-        assertThat(listGuardedSteps(DrainOutPlan.of("fleet", TwoClustersTest.move())))
+        assertThat(listGuardedSteps(DrainOutPlanBuilder.build("fleet", TwoClustersTest.move())))
                 .containsExactly("BACK provision-dc_new", "BACK make-topics", "FORWARD retire-dc_old");
-        ChangePlan mirror = MirrorMakerPlan.of("fleet", TwoClustersTest.move());
+        ChangePlan mirror = MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move());
         assertThat(listGuardedSteps(mirror)).containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old");
         assertThat(listGuardedSteps(stoppingMirrorFirst(mirror)))
                 .containsExactly("BACK provision-dc_new", "FORWARD stop-mirror", "FORWARD retire-dc_old");
-        assertThat(listGuardedSteps(SharedClusterPlan.of("fleet", PaymentsView.withControllersApart())))
+        assertThat(listGuardedSteps(SharedClusterPlanBuilder.build("fleet", PaymentsView.withControllersApart())))
                 .containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old", "FORWARD leave-dc_old");
     }
 
@@ -83,20 +83,20 @@ class KafkaModelTest {
     }
 
     static List<Named<Function<Random, ModelWorld>>> worlds() {
-        ChangePlan mirror = MirrorMakerPlan.of("fleet", TwoClustersTest.move());
-        Promotion promotion = new Promotion(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
+        ChangePlan mirror = MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move());
+        PromotionAssessment promotion = new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
         return List.of(
-                twoClusters("drain-out", DrainOutPlan.of("fleet", TwoClustersTest.move())),
+                twoClusters("drain-out", DrainOutPlanBuilder.build("fleet", TwoClustersTest.move())),
                 twoClusters("MirrorMaker", mirror),
                 twoClusters("MirrorMaker, stopped first as in earlier releases", stoppingMirrorFirst(mirror)),
-                shared("forked ZooKeeper", ZooKeeperPlanTest.move(Condition.LEADER)),
+                shared("forked ZooKeeper", ZooKeeperPlanTest.move(ServerMode.LEADER)),
                 shared("promoted ZooKeeper", ZooKeeperPlanTest.alone(promotion)),
                 shared("KRaft", PaymentsView.healthy()),
                 shared("KRaft with dedicated controllers", PaymentsView.withControllersApart()));
     }
 
     private static Named<Function<Random, ModelWorld>> shared(String name, SharedClusterMigration move) {
-        ChangePlan plan = SharedClusterPlan.of("fleet", move);
+        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", move);
         return Named.of(name, random -> new SharedClusterWorld(plan, move));
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * The base class of the simulated worlds for all Kafka strategies. It holds the plan, the steps without effect, and the
  * record of lost data.
  */
-abstract class KafkaWorld implements ModelWorld, ClusterContents.Source {
+abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
 
     static final Outcome DONE = Outcome.done();
     static final Outcome UNDER_WAY = Outcome.waiting("under way", Duration.ZERO);

@@ -8,7 +8,7 @@ import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.guards.SimulatedKafka.Topic;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -52,7 +52,7 @@ final class SharedClusterWorld extends KafkaWorld {
 
     @Override
     public List<DeletionGuard> guards() {
-        return List.of(new HiddenTopicsGuard(this), new ForeignZnodesGuard(step -> znodes));
+        return List.of(new HiddenTopicsGuard(this), new ExternalZnodesGuard(step -> znodes));
     }
 
     @Override
@@ -79,7 +79,7 @@ final class SharedClusterWorld extends KafkaWorld {
     }
 
     private static List<Integer> listIds(String software, List<PlannedNode> nodes) {
-        return software.equals(SharedClusterPlan.SOFTWARE)
+        return software.equals(SharedClusterPlanBuilder.SOFTWARE)
                 ? nodes.stream().flatMap(node -> node.number().stream()).toList()
                 : List.of();
     }
@@ -150,7 +150,7 @@ final class SharedClusterWorld extends KafkaWorld {
     }
 
     @Override
-    public ClusterContents open(Cluster cluster, String datacenter) {
+    public ClusterContents openSide(Cluster cluster, String datacenter) {
         throw new AssertionError("A shared cluster has no side " + datacenter);
     }
 }

@@ -189,7 +189,7 @@ final class SimulatedKafka implements ClusterContents {
     }
 
     @Override
-    public boolean isReadTo(PartitionId partition, long from, long end) {
+    public boolean hasNoRecordsBetween(PartitionId partition, long from, long end) {
         return from >= end;
     }
 

@@ -12,7 +12,7 @@ import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.provision.ProvisionState;
@@ -28,7 +28,7 @@ class TeardownTest {
 
     private static final Cluster CLUSTER = PaymentsView.cluster();
     private static final RetireNodes STEP =
-            new RetireNodes("dc_old", "kafka", "4.3.1", MovingNodes.of(CLUSTER).sources());
+            new RetireNodes("dc_old", "kafka", "4.3.1", MigrationNodes.of(CLUSTER).sourceNodes());
     private static final Supplier<Optional<Outcome>> HOLDS = Optional::empty;
     private static final Supplier<Optional<Outcome>> UNREADABLE = TeardownTest::failToRead;
 
@@ -106,7 +106,7 @@ class TeardownTest {
                 now,
                 Optional.empty(),
                 notes);
-        return new Teardown(new ProvisionerSelector(() -> new ObservingProvisioner(order -> nodes)))
+        return new ClusterTeardownCheck(new ProvisionerSelector(() -> new ObservingProvisioner(order -> nodes)))
                 .check(STEP, mayHoldData, context, proof);
     }
 }

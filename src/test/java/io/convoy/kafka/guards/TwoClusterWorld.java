@@ -76,7 +76,7 @@ final class TwoClusterWorld extends KafkaWorld {
                 destination.up.addAll(BROKERS);
             }
         } else if (step instanceof MakeTopics) {
-            DestinationInUse.keep(context.notes());
+            DestinationInUse.recordIn(context.notes());
             source.listVisible().forEach(topic -> destination.create(topic.name, BROKERS));
         } else if (step instanceof MirrorTopics) {
             copy();
@@ -185,7 +185,7 @@ final class TwoClusterWorld extends KafkaWorld {
     }
 
     @Override
-    public ClusterContents open(Cluster cluster, String datacenter) {
+    public ClusterContents openSide(Cluster cluster, String datacenter) {
         return side(datacenter);
     }
 

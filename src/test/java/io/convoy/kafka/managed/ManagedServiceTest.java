@@ -31,21 +31,21 @@ class ManagedServiceTest {
         "orders-pool-a-3.orders-kafka-brokers.kafka.svc.cluster.local, STRIMZI"
     })
     void brokersThatSomebodyElseRunsAreKnownByTheirNames(String host, ManagedService service) {
-        assertThat(ManagedService.of(seen(view("id", host, "/data")))).hasValue(service);
+        assertThat(ManagedService.detect(seen(view("id", host, "/data")))).hasValue(service);
     }
 
     @Test
     void brokersOfOnesOwnAreNobodyElses() {
-        assertThat(ManagedService.of(seen(view("id", OWN, "/var/lib/kafka/data"), "INTERNAL", "PUBLIC")))
+        assertThat(ManagedService.detect(seen(view("id", OWN, "/var/lib/kafka/data"), "INTERNAL", "PUBLIC")))
                 .isEmpty();
-        assertThat(ManagedService.of(seen(view("redpanda.5a3c", "10.1.1.1", "/data"))))
+        assertThat(ManagedService.detect(seen(view("redpanda.5a3c", "10.1.1.1", "/data"))))
                 .hasValue(ManagedService.REDPANDA);
     }
 
     @ParameterizedTest
     @CsvSource({"/var/lib/kafka/data/kafka-log0", "/var/lib/kafka/data-2/kafka-log11"})
     void whoComesFromOutsideKnowsStrimziByItsDirectories(String directory) {
-        assertThat(ManagedService.of(seen(view("id", "203.0.113.9", directory))))
+        assertThat(ManagedService.detect(seen(view("id", "203.0.113.9", directory))))
                 .hasValue(ManagedService.STRIMZI);
     }
 
@@ -58,8 +58,8 @@ class ManagedServiceTest {
                 own.partitions().get(0).size(),
                 1);
 
-        assertThat(ManagedService.of(seen(own, "TLS-9093", "REPLICATION-9091"))).hasValue(ManagedService.STRIMZI);
-        assertThat(ManagedService.of(
+        assertThat(ManagedService.detect(seen(own, "TLS-9093", "REPLICATION-9091"))).hasValue(ManagedService.STRIMZI);
+        assertThat(ManagedService.detect(
                         seen(new KafkaView("id", own.brokers(), List.of(copied), own.disks()), "INTERNAL")))
                 .isEmpty();
     }
@@ -68,17 +68,17 @@ class ManagedServiceTest {
     void whatTheInventorySaysNeedsNoRunningClusterAndCountsMore() {
         Map<String, String> label = Map.of("brokers-run-by", "confluent-cloud");
 
-        assertThat(ManagedService.of(new ServiceTraces(label, Optional.empty(), List.of())))
+        assertThat(ManagedService.detect(new ServiceIndicators(label, Optional.empty(), List.of())))
                 .hasValue(ManagedService.CONFLUENT_CLOUD);
-        assertThat(ManagedService.of(new ServiceTraces(label, Optional.empty(), List.of("REPLICATION-9091"))))
+        assertThat(ManagedService.detect(new ServiceIndicators(label, Optional.empty(), List.of("REPLICATION-9091"))))
                 .hasValue(ManagedService.CONFLUENT_CLOUD);
-        assertThat(ManagedService.of(
-                        new ServiceTraces(Map.of("brokers-run-by", "platform-team"), Optional.empty(), List.of())))
+        assertThat(ManagedService.detect(
+                        new ServiceIndicators(Map.of("brokers-run-by", "platform-team"), Optional.empty(), List.of())))
                 .isEmpty();
     }
 
-    private static ServiceTraces seen(KafkaView view, String... listeners) {
-        return new ServiceTraces(Map.of(), Optional.of(view), List.of(listeners));
+    private static ServiceIndicators seen(KafkaView view, String... listeners) {
+        return new ServiceIndicators(Map.of(), Optional.of(view), List.of(listeners));
     }
 
     private static KafkaView view(String clusterId, String host, String directory) {

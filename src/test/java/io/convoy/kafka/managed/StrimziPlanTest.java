@@ -8,16 +8,16 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.planning.DrainOutPlan;
-import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.planning.DrainOutPlanBuilder;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
-import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
+import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.kafka.twoclusters.TwoClustersTest;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -41,7 +41,7 @@ class StrimziPlanTest {
 
     @Test
     void whatTheOperatorWouldUndoIsListedAndWhatCannotBeSafeBlocks() {
-        ChangePlan plan = SharedClusterPlan.of("fleet", PaymentsView.whoseFileSays(LISTENERS));
+        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", PaymentsView.whoseFileSays(LISTENERS));
 
         assertThat(subjects(plan, Severity.BLOCKER))
                 .containsExactly("brokers", "certificates", "broker ids", "controllers");
@@ -57,14 +57,14 @@ class StrimziPlanTest {
         SharedClusterMigration move = PaymentsView.whoseFileSays(LISTENERS);
         KafkaView view = withMetrics(move.observed().orElseThrow());
 
-        ChangePlan plan = SharedClusterPlan.of(
+        ChangePlan plan = SharedClusterPlanBuilder.build(
                 "fleet",
                 new SharedClusterMigration(
                         move.nodes(),
                         Optional.of(view),
                         move.quorum(),
                         move.zookeeper(),
-                        move.inherited(),
+                        move.sourceConfiguration(),
                         move.traffic()));
 
         assertThat(subjects(plan, Severity.WARNING)).endsWith("Cruise Control");
@@ -73,8 +73,8 @@ class StrimziPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"strimzi.yaml", "strimzi-v1.yaml", "strimzi-pools.yaml", "strimzi-zookeeper.yaml"})
     void anImportedClusterIsKnownBeforeAnybodyReachesIt(String sample) throws IOException {
-        ChangePlan plan = SharedClusterPlan.of(
-                "fleet", SharedClusterMigration.unobserved(imported(sample), Optional.of("Kafka gave no answer")));
+        ChangePlan plan = SharedClusterPlanBuilder.build(
+                "fleet", SharedClusterMigration.fromInventory(imported(sample), Optional.of("Kafka gave no answer")));
 
         assertThat(subjects(plan, Severity.BLOCKER)).startsWith("brokers").endsWith("cluster");
         assertThat(plan.findings().get(0).message()).startsWith("Strimzi runs its brokers");
@@ -84,13 +84,13 @@ class StrimziPlanTest {
     void clientsMayLeaveItAndThePlanSaysHowTheOldClusterEnds() throws IOException {
         TwoClusterMigration usual = TwoClustersTest.move();
         TwoClusterMigration move = new TwoClusterMigration(
-                new MovingNodes(
+                new MigrationNodes(
                         imported("strimzi.yaml"),
                         usual.nodes().source(),
                         usual.nodes().destination()),
-                usual.seen());
+                usual.sourceState());
 
-        assertThat(List.of(DrainOutPlan.of("fleet", move), MirrorMakerPlan.of("fleet", move)))
+        assertThat(List.of(DrainOutPlanBuilder.build("fleet", move), MirrorMakerPlanBuilder.build("fleet", move)))
                 .allSatisfy(plan -> {
                     assertThat(plan.isBlocked()).isFalse();
                     assertThat(plan.findings())
@@ -99,18 +99,18 @@ class StrimziPlanTest {
                             .satisfies(finding -> assertThat(finding.remedy())
                                     .contains("delete the resources: first every KafkaTopic"));
                 });
-        assertThat(subjects(DrainOutPlan.of("fleet", usual), Severity.WARNING)).doesNotContain("Strimzi");
+        assertThat(subjects(DrainOutPlanBuilder.build("fleet", usual), Severity.WARNING)).doesNotContain("Strimzi");
     }
 
     /** Brokers write to them all the time, and nobody can move them to another topic. */
     @Test
     void whatCruiseControlMeasuresStaysBehindWithoutAWord() {
-        Seen seen = TwoClustersTest.move().seen().orElseThrow();
+        SourceState seen = TwoClustersTest.move().sourceState().orElseThrow();
         TwoClusterMigration move = new TwoClusterMigration(
                 TwoClustersTest.move().nodes(),
-                Optional.of(new Seen(withMetrics(seen.view()), seen.topics(), seen.reading())));
+                Optional.of(new SourceState(withMetrics(seen.view()), seen.topics(), seen.consumption())));
 
-        assertThat(subjects(MirrorMakerPlan.of("fleet", move), Severity.WARNING))
+        assertThat(subjects(MirrorMakerPlanBuilder.build("fleet", move), Severity.WARNING))
                 .doesNotContain("topics that stay");
     }
 

@@ -83,8 +83,8 @@ class OffsetComparisonTest {
     @Test
     void aGroupThatWentBackOrFellBelowTheStartIsStated() {
         TopicOffsets truncated = topic(List.of(60L, 0L), List.of(100L, 100L));
-        GroupOffsets before = ORDERS.locate(0, 50).plus(ORDERS.locate(1, 100));
-        GroupOffsets after = truncated.locate(0, 50).plus(truncated.locate(1, 90));
+        GroupOffsets before = ORDERS.toGroupOffsets(0, 50).plus(ORDERS.toGroupOffsets(1, 100));
+        GroupOffsets after = truncated.toGroupOffsets(0, 50).plus(truncated.toGroupOffsets(1, 90));
         OffsetComparison comparison = new OffsetComparison(
                 "the cluster",
                 Optional.of(snapshot(Map.of("orders", ORDERS), Map.of("billing", Map.of("orders", before)))),

@@ -3,7 +3,7 @@ package io.convoy.kafka.model;
 import io.convoy.base.ByteSize;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
-import io.convoy.kafka.reassignment.Crossing;
+import io.convoy.kafka.reassignment.CrossSiteCopyMode;
 import io.convoy.kafka.reassignment.ReassignmentOptions;
 import io.convoy.kafka.reassignment.ReassignmentRequest;
 import java.util.ArrayList;
@@ -95,12 +95,12 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
     }
 
     public ReassignmentRequest request(AssignmentDecision settled) {
-        return new ReassignmentRequest(partitions, sides, settled, ReassignmentOptions.usual(Crossing.ONCE));
+        return new ReassignmentRequest(partitions, sides, settled, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
     }
 
     public ReassignmentRequest request(Traffic traffic) {
         return new ReassignmentRequest(
-                partitions, sides, AssignmentDecision.NOTHING, ReassignmentOptions.usual(Crossing.ONCE), traffic);
+                partitions, sides, AssignmentDecision.NONE, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE), traffic);
     }
 
     /** Log-normal write rates; every tenth topic is read by ten groups, the others by one. */
@@ -116,7 +116,7 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
     }
 
     private static PartitionState arrived(PartitionState state, Assignment target) {
-        return inSync(state.id(), target.of(state.id()).orElseThrow(), state.size());
+        return inSync(state.id(), target.findReplicas(state.id()).orElseThrow(), state.size());
     }
 
     private static List<Broker> brokers(int firstId, int count) {
@@ -142,6 +142,6 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
 
     private static PartitionState inSync(PartitionId id, List<BrokerId> replicas, ByteSize size) {
         return new PartitionState(
-                id, Replicas.atRest(replicas, Optional.of(replicas.get(0)), new HashSet<>(replicas)), size, 2);
+                id, Replicas.withoutReassignment(replicas, Optional.of(replicas.get(0)), new HashSet<>(replicas)), size, 2);
     }
 }

@@ -58,6 +58,6 @@ public final class KafkaGenerate {
     }
 
     private static List<Integer> ids(Replicas replicas) {
-        return replicas.present().stream().map(BrokerId::value).toList();
+        return replicas.existing().stream().map(BrokerId::value).toList();
     }
 }

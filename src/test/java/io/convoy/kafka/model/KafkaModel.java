@@ -73,16 +73,16 @@ public final class KafkaModel {
     public void begin(ReassignmentOperation move, Collection<PartitionId> some) {
         for (PartitionId id : some) {
             move.match(
-                    add -> reassign(id, add.replicas().of(id).orElseThrow()),
+                    add -> reassign(id, add.replicas().findReplicas(id).orElseThrow()),
                     elect -> elect(
                             id, Optional.ofNullable(elect.leaders().get(id)).orElseThrow()),
-                    finish -> reassign(id, finish.replicas().of(id).orElseThrow()));
+                    finish -> reassign(id, finish.replicas().findReplicas(id).orElseThrow()));
         }
     }
 
     private boolean reassign(PartitionId id, List<BrokerId> wanted) {
         PartitionState state = partition(id);
-        List<BrokerId> present = state.replicas().present();
+        List<BrokerId> present = state.replicas().existing();
         Set<BrokerId> adding = new HashSet<>(wanted);
         present.forEach(adding::remove);
         List<BrokerId> assigned = new ArrayList<>(wanted);
@@ -122,7 +122,7 @@ public final class KafkaModel {
         Optional<BrokerId> leader = before.leader()
                 .filter(assigned::contains)
                 .or(() -> assigned.stream().filter(inSync::contains).findFirst());
-        become(partition(id), Replicas.atRest(assigned, leader, inSync));
+        become(partition(id), Replicas.withoutReassignment(assigned, leader, inSync));
     }
 
     private void copy(PartitionState state) {

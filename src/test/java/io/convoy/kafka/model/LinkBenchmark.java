@@ -101,7 +101,7 @@ class LinkBenchmark {
                 new StepDriver.Patience(Duration.ofMinutes(10), Duration.ofSeconds(10));
 
         void go(MovePartitions step) {
-            long data = rig.look().data().bytes();
+            long data = rig.look().dataSize().bytes();
             Map<Pair, Long> before = traffic.bytes();
             long began = System.nanoTime();
             StepDriver driver = new StepDriver(rig.cluster(), PATIENT, UnreachableKafkaException.class::isInstance);

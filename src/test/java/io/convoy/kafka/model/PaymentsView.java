@@ -7,7 +7,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.Quorum;
-import io.convoy.kafka.client.Quorum.Learner;
+import io.convoy.kafka.client.Quorum.QuorumReplica;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import java.io.IOException;
@@ -58,8 +58,8 @@ public final class PaymentsView {
                 .replace(fresh, fresh + "          controllers: [{name: new-c, address: 127.21.4.1, rack: r1}]\n");
         Quorum quorum = new Quorum(
                 101,
-                List.of(new Learner(101, new Uuid(1, 1))),
-                List.of(new Learner(1, new Uuid(1, 2))),
+                List.of(new QuorumReplica(101, new Uuid(1, 1))),
+                List.of(new QuorumReplica(1, new Uuid(1, 2))),
                 Set.of(new RaftVoterEndpoint("CONTROLLER", "127.21.3.1", 9093)),
                 Map.of(101, "127.21.3.1"),
                 Set.of());
@@ -74,32 +74,32 @@ public final class PaymentsView {
     public static SharedClusterMigration writtenTo(Traffic traffic) {
         SharedClusterMigration move = healthy();
         return new SharedClusterMigration(
-                move.nodes(), move.observed(), move.quorum(), move.zookeeper(), move.inherited(), traffic);
+                move.nodes(), move.observed(), move.quorum(), move.zookeeper(), move.sourceConfiguration(), traffic);
     }
 
     /** Returns the healthy migration with a canary topic. */
     public static SharedClusterMigration withCanary(String topic) {
         SharedClusterMigration move = healthy();
         return new SharedClusterMigration(
-                MovingNodes.of(KafkaRig.withCanary((KafkaCluster) cluster(), topic)),
+                MigrationNodes.of(KafkaRig.withCanary((KafkaCluster) cluster(), topic)),
                 move.observed(),
                 move.quorum(),
                 move.zookeeper(),
-                move.inherited(),
+                move.sourceConfiguration(),
                 move.traffic());
     }
 
     /** Returns the healthy migration with additional settings in the old brokers' configuration file. */
     public static SharedClusterMigration whoseFileSays(Map<String, String> settings) {
         SharedClusterMigration move = healthy();
-        Map<String, String> all = new TreeMap<>(move.inherited().settings());
+        Map<String, String> all = new TreeMap<>(move.sourceConfiguration().settings());
         all.putAll(settings);
         return new SharedClusterMigration(
                 move.nodes(),
                 move.observed(),
                 move.quorum(),
                 move.zookeeper(),
-                new BrokerFile(all, Set.of()),
+                new BrokerConfiguration(all, Set.of()),
                 move.traffic());
     }
 
@@ -118,7 +118,7 @@ public final class PaymentsView {
     public static List<LiveBroker> brokers() {
         return IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> new LiveBroker(
-                        new BrokerId(id), "127.21.1." + id, MovingNodes.PORT, Optional.of("dc_old-r" + id)))
+                        new BrokerId(id), "127.21.1." + id, MigrationNodes.DEFAULT_PORT, Optional.of("dc_old-r" + id)))
                 .toList();
     }
 
@@ -126,7 +126,7 @@ public final class PaymentsView {
         List<BrokerId> brokers = IntStream.of(replicas).mapToObj(BrokerId::new).toList();
         return new PartitionState(
                 new PartitionId("payments", number),
-                Replicas.atRest(brokers, Optional.of(brokers.get(0)), Set.copyOf(brokers)),
+                Replicas.withoutReassignment(brokers, Optional.of(brokers.get(0)), Set.copyOf(brokers)),
                 ByteSize.parse("1GiB"),
                 2);
     }
@@ -142,11 +142,11 @@ public final class PaymentsView {
 
     private static SharedClusterMigration with(Cluster cluster, KafkaView view, Optional<Quorum> quorum) {
         return new SharedClusterMigration(
-                MovingNodes.of(cluster),
+                MigrationNodes.of(cluster),
                 Optional.of(view),
                 quorum,
                 Optional.empty(),
-                new BrokerFile(
+                new BrokerConfiguration(
                         Map.of(
                                 "controller.listener.names",
                                 "CONTROLLER",
@@ -167,8 +167,8 @@ public final class PaymentsView {
     }
 
     private static Quorum quorum(Uuid directory) {
-        List<Learner> voters = IntStream.rangeClosed(1, 3)
-                .mapToObj(id -> new Learner(id, directory))
+        List<QuorumReplica> voters = IntStream.rangeClosed(1, 3)
+                .mapToObj(id -> new QuorumReplica(id, directory))
                 .toList();
         return new Quorum(1, voters, List.of(), Set.of(new RaftVoterEndpoint("CONTROLLER", "127.21.1.1", 9093)));
     }

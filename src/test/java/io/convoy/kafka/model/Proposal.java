@@ -36,7 +36,7 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
         Set<BrokerId> destinations = cluster.sides().destinationIds();
         return cluster.partitions().stream()
                 .mapToLong(state -> state.size().bytes()
-                        * state.replicas().present().stream()
+                        * state.replicas().existing().stream()
                                 .filter(broker -> !destinations.contains(broker))
                                 .count())
                 .sum();
@@ -44,7 +44,7 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
 
     /** Returns the percentage of partitions whose replicas are all in different racks. */
     public double percentInDistinctRacks() {
-        Map<BrokerId, Broker> brokers = cluster.sides().all();
+        Map<BrokerId, Broker> brokers = cluster.sides().brokersById();
         long distinct = cluster.partitions().stream()
                 .map(this::target)
                 .filter(target -> racks(target, brokers) == target.size())
@@ -110,13 +110,13 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
     }
 
     private long missing(PartitionState state) {
-        Set<BrokerId> present = new HashSet<>(state.replicas().present());
+        Set<BrokerId> present = new HashSet<>(state.replicas().existing());
         return target(state).stream()
                 .filter(broker -> !present.contains(broker))
                 .count();
     }
 
     private List<BrokerId> target(PartitionState state) {
-        return assignment.of(state.id()).orElseThrow();
+        return assignment.findReplicas(state.id()).orElseThrow();
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.kafka.model;
 import io.convoy.base.ByteSize;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
-import io.convoy.kafka.reassignment.Crossing;
+import io.convoy.kafka.reassignment.CrossSiteCopyMode;
 import io.convoy.kafka.reassignment.ReassignmentOptions;
 import io.convoy.kafka.reassignment.ReassignmentRequest;
 import java.util.ArrayList;
@@ -42,8 +42,8 @@ public final class RandomKafka {
 
     private ReassignmentRequest request(List<PartitionState> partitions) {
         Collections.shuffle(partitions, random);
-        ReassignmentOptions options = ReassignmentOptions.usual(pick(Crossing.values()));
-        return new ReassignmentRequest(partitions, sides, AssignmentDecision.NOTHING, options);
+        ReassignmentOptions options = ReassignmentOptions.withoutPriorityTopic(pick(CrossSiteCopyMode.values()));
+        return new ReassignmentRequest(partitions, sides, AssignmentDecision.NONE, options);
     }
 
     private List<Broker> brokers(int firstId, char firstRack) {
@@ -99,7 +99,7 @@ public final class RandomKafka {
         }
         Optional<BrokerId> leader = replicas.stream().filter(inSync::contains).findFirst();
         ByteSize size = new ByteSize((long) Math.exp(random.nextGaussian() * 2 + 10));
-        return new PartitionState(id, Replicas.atRest(replicas, leader, inSync), size, minInSync);
+        return new PartitionState(id, Replicas.withoutReassignment(replicas, leader, inSync), size, minInSync);
     }
 
     private <T> T pick(T[] values) {

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.base.ByteSize;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
-import io.convoy.kafka.reassignment.Crossing;
+import io.convoy.kafka.reassignment.CrossSiteCopyMode;
 import io.convoy.kafka.reassignment.ReassignmentOptions;
 import io.convoy.kafka.reassignment.ReassignmentPlan;
 import io.convoy.kafka.reassignment.ReassignmentRequest;
@@ -32,14 +32,14 @@ class RefusalTest {
 
     @Test
     void anOfflinePartitionIsRefused() {
-        PartitionState offline = with(ORDERS, Replicas.atRest(ids(1, 2, 3), Optional.empty(), set(2)));
+        PartitionState offline = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.empty(), set(2)));
 
         assertRefused(first(List.of(offline), SIDES), "without a live, in-sync leader: orders-0");
     }
 
     @Test
     void aPartitionUnderMinInSyncIsRefused() {
-        PartitionState ill = with(ORDERS, Replicas.atRest(ids(1, 2, 3), Optional.of(new BrokerId(1)), set(1)));
+        PartitionState ill = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.of(new BrokerId(1)), set(1)));
 
         assertRefused(first(List.of(ill), SIDES), "below min.insync.replicas: orders-0");
     }
@@ -70,22 +70,22 @@ class RefusalTest {
                 new ReassignmentRequest(
                         List.of(with(ORDERS, replicas)),
                         SIDES,
-                        plan.settled(),
-                        ReassignmentOptions.usual(Crossing.ONCE)),
+                        plan.decision(),
+                        ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)),
                 "with a reassignment that Convoy did not start: orders-0");
     }
 
     @Test
     void ownReassignmentsAreGoneOnWith() {
         ReassignmentPlan plan = plan(first(List.of(ORDERS), SIDES));
-        BrokerId leader = plan.settled().to().of(ORDERS.id()).orElseThrow().get(0);
+        BrokerId leader = plan.decision().to().findReplicas(ORDERS.id()).orElseThrow().get(0);
         Replicas replicas = new Replicas(
                 ids(leader.value(), 1, 2, 3), Optional.of(new BrokerId(1)), set(1, 2, 3), Set.of(leader), Set.of());
 
         ReassignmentPlan rest = plan(new ReassignmentRequest(
-                List.of(with(ORDERS, replicas)), SIDES, plan.settled(), ReassignmentOptions.usual(Crossing.ONCE)));
+                List.of(with(ORDERS, replicas)), SIDES, plan.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
-        assertThat(rest.settled()).isEqualTo(plan.settled());
+        assertThat(rest.decision()).isEqualTo(plan.decision());
         assertThat(rest.isComplete()).isFalse();
     }
 
@@ -139,20 +139,20 @@ class RefusalTest {
     void aDropThatWouldLeaveTooFewInSyncIsRefused() {
         PartitionState stretched = with(
                 healthy("orders", 0, "1GiB", 11, 12, 1),
-                Replicas.atRest(ids(11, 12, 1, 2), Optional.of(new BrokerId(1)), set(1, 2)));
+                Replicas.withoutReassignment(ids(11, 12, 1, 2), Optional.of(new BrokerId(1)), set(1, 2)));
         AssignmentDecision settled =
                 new AssignmentDecision(Assignment.NONE, new Assignment(java.util.Map.of(ORDERS.id(), ids(11, 12, 13))));
 
         assertRefused(
-                new ReassignmentRequest(List.of(stretched), SIDES, settled, ReassignmentOptions.usual(Crossing.ONCE)),
+                new ReassignmentRequest(List.of(stretched), SIDES, settled, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)),
                 "would fall below min.insync.replicas");
     }
 
     @Test
     void everyReasonIsGivenAtOnceWithItsRemedy() {
-        PartitionState offline = with(ORDERS, Replicas.atRest(ids(1, 2, 3), Optional.empty(), set(2)));
+        PartitionState offline = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.empty(), set(2)));
 
-        List<Objection> objections =
+        List<MigrationBlocker> objections =
                 refusal(first(List.of(offline), new SourceAndDestination(SIDES.sources(), withoutRacks(11, 2))));
 
         assertThat(objections).hasSizeGreaterThanOrEqualTo(3);
@@ -167,7 +167,7 @@ class RefusalTest {
     }
 
     private static void assertRefused(ReassignmentRequest request, String reason) {
-        assertThat(refusal(request)).extracting(Objection::reason).anySatisfy(given -> assertThat(given)
+        assertThat(refusal(request)).extracting(MigrationBlocker::reason).anySatisfy(given -> assertThat(given)
                 .contains(reason));
     }
 }

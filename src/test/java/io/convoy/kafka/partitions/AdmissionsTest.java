@@ -15,7 +15,7 @@ class AdmissionsTest {
     private static final BrokerId ONE = new BrokerId(1);
     private static final BrokerId TWO = new BrokerId(2);
 
-    private final Admissions admissions = new Admissions();
+    private final UncordonTracker admissions = new UncordonTracker();
     private final List<List<BrokerId>> admitted = new ArrayList<>();
 
     @Test
@@ -25,12 +25,12 @@ class AdmissionsTest {
         admit(ONE, TWO);
         assertThat(admitted).containsExactly(List.of(ONE), List.of(TWO));
 
-        admissions.end(RUN);
+        admissions.forgetRun(RUN);
         admit(ONE);
         assertThat(admitted).hasSize(3);
     }
 
     private void admit(BrokerId... alive) {
-        admissions.admit(RUN, List.of(alive), admitted::add);
+        admissions.uncordonNewBrokers(RUN, List.of(alive), admitted::add);
     }
 }

@@ -19,10 +19,10 @@ class AssignmentDecisionTextTest {
                 new PartitionId("__consumer_offsets", 49),
                 List.of(new BrokerId(6))));
 
-        assertThat(AssignmentDecisionText.of(assignment)).isEqualTo("__consumer_offsets 49 6\norders.eu_1-x 0 4,5");
-        assertThat(AssignmentDecisionText.parse(AssignmentDecisionText.of(assignment)))
+        assertThat(AssignmentDecisionText.format(assignment)).isEqualTo("__consumer_offsets 49 6\norders.eu_1-x 0 4,5");
+        assertThat(AssignmentDecisionText.parse(AssignmentDecisionText.format(assignment)))
                 .isEqualTo(assignment);
-        assertThat(AssignmentDecisionText.parse(AssignmentDecisionText.of(Assignment.NONE)))
+        assertThat(AssignmentDecisionText.parse(AssignmentDecisionText.format(Assignment.NONE)))
                 .isEqualTo(Assignment.NONE);
     }
 }

@@ -13,19 +13,19 @@ class CopySpeedTest {
 
     @Test
     void theRestTakesAsLongAsWhatWasCopiedSays() {
-        assertThat(SPEED.rest(START.plusSeconds(600), 400)).hasValue(Duration.ofSeconds(400));
+        assertThat(SPEED.estimateRemainingTime(START.plusSeconds(600), 400)).hasValue(Duration.ofSeconds(400));
     }
 
     @Test
     void tooLittleTimeOrNothingCopiedSaysNothing() {
-        assertThat(SPEED.rest(START.plusSeconds(60), 400)).isEmpty();
-        assertThat(SPEED.rest(START.plusSeconds(600), 1000)).isEmpty();
+        assertThat(SPEED.estimateRemainingTime(START.plusSeconds(60), 400)).isEmpty();
+        assertThat(SPEED.estimateRemainingTime(START.plusSeconds(600), 1000)).isEmpty();
     }
 
     @Test
     void itIsMeasuredAnewAfterAnHourAndWhenMoreIsLeftThanBefore() {
-        assertThat(SPEED.renewed(START.plusSeconds(3601), 400)).isEqualTo(new CopySpeed(START.plusSeconds(3601), 400));
-        assertThat(SPEED.renewed(START.plusSeconds(60), 1001)).isEqualTo(new CopySpeed(START.plusSeconds(60), 1001));
-        assertThat(SPEED.renewed(START.plusSeconds(60), 999)).isEqualTo(SPEED);
+        assertThat(SPEED.restartIfStale(START.plusSeconds(3601), 400)).isEqualTo(new CopySpeed(START.plusSeconds(3601), 400));
+        assertThat(SPEED.restartIfStale(START.plusSeconds(60), 1001)).isEqualTo(new CopySpeed(START.plusSeconds(60), 1001));
+        assertThat(SPEED.restartIfStale(START.plusSeconds(60), 999)).isEqualTo(SPEED);
     }
 }

@@ -24,12 +24,12 @@ class FullDisksTest {
     void onlyWhatIsNotThereYetWouldBeCopiedToAFullDisk() {
         Disk full = new Disk(
                 new BrokerId(1), "/data", 99L << 30, Optional.of(100L << 30), Optional.of(1L), Optional.empty());
-        FullDisks back = new FullDisks(
+        FullDiskCheck back = new FullDiskCheck(
                 new MovePartitions(List.of(4), List.of(1, 2, 3), false, 3, Optional.empty()),
                 new KafkaView("payments", List.of(), List.of(ORDERS, healthy("fresh", 0, "1GiB", 4)), List.of(full)));
 
-        assertThat(back.wouldGet(finish(ORDERS, 1, 2, 3))).isFalse();
-        assertThat(back.wouldGet(finish(healthy("fresh", 0, "1GiB", 4), 1))).isTrue();
+        assertThat(back.wouldCopyToFullDisk(finish(ORDERS, 1, 2, 3))).isFalse();
+        assertThat(back.wouldCopyToFullDisk(finish(healthy("fresh", 0, "1GiB", 4), 1))).isTrue();
     }
 
     private static List<ReassignmentOperation> finish(PartitionState partition, int... target) {

@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.throttle.Throttling;
+import io.convoy.kafka.throttle.ThrottleManager;
 import java.time.Duration;
 
 /** Creates reassignment handlers that continue without a missing broker after a shorter timeout than in production. */
@@ -12,9 +12,9 @@ public final class ImpatientMover {
     public static MovePartitionsHandler of(
             KafkaConnections links,
             AssignmentDecisions decisions,
-            Throttling throttling,
+            ThrottleManager throttling,
             ProducerLatency producers,
             Duration forGood) {
-        return new MovePartitionsHandler(links, decisions, throttling, producers, new MissingBrokers(forGood));
+        return new MovePartitionsHandler(links, decisions, throttling, producers, new MissingBrokerTracker(forGood));
     }
 }

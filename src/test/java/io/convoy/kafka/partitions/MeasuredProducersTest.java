@@ -17,7 +17,7 @@ class MeasuredProducersTest {
             int beforeMillis, int nowMillis, int minutesOld, boolean risen) {
         Instant now = Instant.EPOCH.plus(Duration.ofMinutes(minutesOld));
 
-        assertThat(MeasuredProducers.hasRisen(sample(beforeMillis), sample(nowMillis), now))
+        assertThat(MeasuredProducerLatency.hasRisen(sample(beforeMillis), sample(nowMillis), now))
                 .isEqualTo(risen);
     }
 

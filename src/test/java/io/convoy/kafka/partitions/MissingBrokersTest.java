@@ -7,7 +7,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
-import io.convoy.kafka.partitions.MissingBrokers.Missing;
+import io.convoy.kafka.partitions.MissingBrokerTracker.MissingBrokerStatus;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,49 +24,49 @@ class MissingBrokersTest {
             new MovePartitions(List.of(1), List.of(2, 3), false, 3, Optional.empty());
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
-    private final MissingBrokers missing = new MissingBrokers(Duration.ofMinutes(15));
+    private final MissingBrokerTracker missing = new MissingBrokerTracker(Duration.ofMinutes(15));
 
     @Test
     void aBrokerIsAwaitedForAWhileAndThenTheMoveGoesOnWithoutIt() {
-        assertThat(look(0, 1, 3).awaited()).containsExactly(new BrokerId(2));
-        assertThat(look(14, 1, 3).lost()).isEmpty();
+        assertThat(look(0, 1, 3).awaitedBrokers()).containsExactly(new BrokerId(2));
+        assertThat(look(14, 1, 3).lostBrokers()).isEmpty();
 
-        Missing later = look(15, 1, 3);
+        MissingBrokerStatus later = look(15, 1, 3);
 
-        assertThat(later.awaited()).isEmpty();
-        assertThat(later.lost()).containsExactly(new BrokerId(2));
-        assertThat(later.told(Outcome.done("all is there")))
+        assertThat(later.awaitedBrokers()).isEmpty();
+        assertThat(later.lostBrokers()).containsExactly(new BrokerId(2));
+        assertThat(later.addEvidence(Outcome.done("all is there")))
                 .isEqualTo(Outcome.done("all is there", "Brokers [2] are down, and the move ended without them"));
     }
 
     @Test
     void oneThatComesBackInBetweenIsAwaitedAnew() {
         look(0, 1, 3);
-        assertThat(look(10, 1, 2, 3).awaited()).isEmpty();
-        assertThat(look(16, 1, 3).lost()).isEmpty();
+        assertThat(look(10, 1, 2, 3).awaitedBrokers()).isEmpty();
+        assertThat(look(16, 1, 3).lostBrokers()).isEmpty();
     }
 
     @Test
     void nobodyWaitsForABrokerThatIsToBeEmptiedAndHoldsNothing() {
-        Missing seen = look(0, 2, 3);
+        MissingBrokerStatus seen = look(0, 2, 3);
 
-        assertThat(seen.awaited()).isEmpty();
-        assertThat(seen.lost()).isEmpty();
-        assertThat(seen.absent()).containsExactly(new BrokerId(1));
+        assertThat(seen.awaitedBrokers()).isEmpty();
+        assertThat(seen.lostBrokers()).isEmpty();
+        assertThat(seen.excludedBrokers()).containsExactly(new BrokerId(1));
     }
 
     @Test
     void nobodyWaitsForABrokerThatWasStoppedOnPurpose() {
-        Missing seen = look(0, 1).givingUp(List.of(1, 2));
+        MissingBrokerStatus seen = look(0, 1).markAsLost(List.of(1, 2));
 
-        assertThat(seen.lost()).containsExactly(new BrokerId(2));
-        assertThat(seen.awaited()).containsExactly(new BrokerId(3));
+        assertThat(seen.lostBrokers()).containsExactly(new BrokerId(2));
+        assertThat(seen.awaitedBrokers()).containsExactly(new BrokerId(3));
     }
 
-    private Missing look(int minute, int... alive) {
+    private MissingBrokerStatus look(int minute, int... alive) {
         List<LiveBroker> brokers = IntStream.of(alive)
                 .mapToObj(id -> new LiveBroker(new BrokerId(id), "127.0.0." + id, 9092, Optional.empty()))
                 .toList();
-        return missing.look(RUN, STEP, new KafkaView("c", brokers, List.of()), NOON.plus(Duration.ofMinutes(minute)));
+        return missing.update(RUN, STEP, new KafkaView("c", brokers, List.of()), NOON.plus(Duration.ofMinutes(minute)));
     }
 }

@@ -11,15 +11,15 @@ class ProgressTextTest {
 
     @Test
     void noTimeIsEstimatedWhenOnlyElectionsAreLeft() {
-        assertThat(MovingProgress.estimate(0, Optional.of(Duration.ZERO))).isEmpty();
-        assertThat(MovingProgress.estimate(10, Optional.of(Duration.ZERO))).isEmpty();
-        assertThat(MovingProgress.estimate(10, Optional.of(Duration.ofMinutes(2))))
+        assertThat(ReassignmentProgress.describeEstimate(0, Optional.of(Duration.ZERO))).isEmpty();
+        assertThat(ReassignmentProgress.describeEstimate(10, Optional.of(Duration.ZERO))).isEmpty();
+        assertThat(ReassignmentProgress.describeEstimate(10, Optional.of(Duration.ofMinutes(2))))
                 .isEqualTo(", about 2 min of copying");
     }
 
     @Test
     void aSlowerPaceWithoutACanaryIsACompletePhrase() {
-        assertThat(new MovePace(1, Instant.EPOCH, 1, Optional.empty()).words(3))
+        assertThat(new ReassignmentConcurrency(1, Instant.EPOCH, 1, Optional.empty()).describe(3))
                 .isEqualTo("each broker copies 1 instead of 3 partitions at a time");
     }
 }

@@ -13,8 +13,8 @@ import io.convoy.kafka.reassignment.ReassignmentOperation;
 import io.convoy.kafka.reassignment.ReassignmentRequest;
 import io.convoy.kafka.reassignment.SimulatedCluster;
 import io.convoy.kafka.throttle.RememberedThrottles;
-import io.convoy.kafka.throttle.ThrottleSite;
-import io.convoy.kafka.throttle.Throttling;
+import io.convoy.kafka.throttle.ThrottleContext;
+import io.convoy.kafka.throttle.ThrottleManager;
 import io.convoy.kubernetes.client.TestSides;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
@@ -33,38 +33,38 @@ final class SimulatedLooks {
     final RememberedThrottles throttles = new RememberedThrottles();
 
     private final StepContext first = TestSides.context();
-    private final Throttling throttling = new Throttling(throttles);
-    private final StepMemory<MoveMemory> memory = new StepMemory<>(Optional.empty());
+    private final ThrottleManager throttling = new ThrottleManager(throttles);
+    private final StepMemory<ReassignmentMemory> memory = new StepMemory<>(Optional.empty());
     private final MovePartitions step = new MovePartitions(List.of(), List.of(), true, 3, Optional.of(RATE));
     private final LiveCluster live;
-    private final WatchedMove move;
+    private final TrackedReassignment move;
     private List<ReassignmentOperation> asked = List.of();
     private Instant now = Instant.EPOCH;
 
     SimulatedLooks(int partitions, int brokers, long bytes) {
         ReassignmentRequest request = BenchmarkCluster.replaced(partitions, brokers, brokers)
                 .holding(bytes)
-                .request(AssignmentDecision.NOTHING);
+                .request(AssignmentDecision.NONE);
         cluster = new SimulatedCluster(request, new CopyRates(RATE, 3 * RATE));
         admin = new SimulatedAdmin(cluster, request.sides());
         live = admin.live();
-        KafkaView view = new KafkaView("id", live.brokers().brokers(), request.partitions());
-        move = new WatchedMove(step, request, Planning.plan(request), view, Duration.ofDays(1));
+        KafkaView view = new KafkaView("id", live.readLiveBrokers().brokers(), request.partitions());
+        move = new TrackedReassignment(step, request, Planning.plan(request), view, Duration.ofDays(1));
     }
 
     /** Polls once, and returns false when all partitions have been moved. */
     boolean look() {
-        if (!move.isSeenAgain(step, live)) {
+        if (!move.tryRefresh(step, live)) {
             return false;
         }
-        MoveMemory known = memory.get().orElse(MoveMemory.NOTHING);
-        MovePace pace = known.pace().orElseGet(() -> MovePace.first(step.batch(), now));
-        memory.set(known.with(pace.felt(
-                ProducerLatency.Felt.of(Duration.ZERO).longestStall(),
-                move.view().hasLaggingReplicas(),
+        ReassignmentMemory known = memory.get().orElse(ReassignmentMemory.EMPTY);
+        ReassignmentConcurrency pace = known.concurrency().orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), now));
+        memory.set(known.withConcurrency(pace.adapt(
+                ProducerLatency.LatencyReading.of(Duration.ZERO).maxWait(),
+                move.movingTopicsView().hasLaggingReplicas(),
                 step.batch(),
                 now)));
-        asked = move.next(memory, now);
+        asked = move.nextOperations(memory, now);
         StepContext context = new StepContext(
                 first.run(),
                 first.step(),
@@ -75,8 +75,8 @@ final class SimulatedLooks {
                 now,
                 Optional.empty(),
                 first.notes());
-        new ReassignmentRound(step, context, live, move.view(), throttling, memory)
-                .goOn(asked, move.progress(memory, now));
+        new ReassignmentPoll(step, context, live, move.movingTopicsView(), throttling, memory)
+                .startOperations(asked, move.updateProgress(memory, now));
         return true;
     }
 
@@ -88,6 +88,6 @@ final class SimulatedLooks {
     }
 
     void lift() {
-        throttling.lift(new ThrottleSite(first.cluster().name(), live, move.view()));
+        throttling.removeThrottle(new ThrottleContext(first.cluster().name(), live, move.movingTopicsView()));
     }
 }

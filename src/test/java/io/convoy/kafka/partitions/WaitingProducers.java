@@ -8,10 +8,10 @@ import java.time.Duration;
 public record WaitingProducers(Duration stall) implements ProducerLatency {
 
     @Override
-    public Felt felt(Cluster cluster, KafkaView view) {
-        return Felt.of(stall);
+    public LatencyReading readLatency(Cluster cluster, KafkaView view) {
+        return LatencyReading.of(stall);
     }
 
     @Override
-    public void rest(Cluster cluster) {}
+    public void stopMeasuring(Cluster cluster) {}
 }

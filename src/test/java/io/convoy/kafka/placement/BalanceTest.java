@@ -59,12 +59,12 @@ class BalanceTest {
     void aRackWithFewerBrokersHoldsItsReplicaOfEverythingAndTheOthersShareTheRest() {
         SourceAndDestination sides = new SourceAndDestination(SOURCES, brokers(11, "a", "b", "b", "c", "c"));
 
-        Balance balance =
+        PlacementBalance balance =
                 plan(first(topic("orders", 120, "1GiB", 1, 2, 3), sides)).balance();
 
         assertEven(balance);
-        assertThat(balance.loads()).extracting(Balance.Load::replicas).containsExactly(120, 60, 60, 60, 60);
-        assertThat(balance.loads()).extracting(Balance.Load::leaders).containsExactly(24, 24, 24, 24, 24);
+        assertThat(balance.loads()).extracting(PlacementBalance.BrokerLoad::replicas).containsExactly(120, 60, 60, 60, 60);
+        assertThat(balance.loads()).extracting(PlacementBalance.BrokerLoad::leaders).containsExactly(24, 24, 24, 24, 24);
     }
 
     @Test
@@ -75,7 +75,7 @@ class BalanceTest {
         ReassignmentPlan plan = plan(first(topic("orders", 40, "1GiB", 1, 2, 3), sides));
 
         assertEven(plan.balance());
-        plan.settled().to().replicas().values().forEach(replicas -> assertThat(
+        plan.decision().to().replicas().values().forEach(replicas -> assertThat(
                         replicas.stream().map(broker -> broker.value() % 2).distinct())
                 .hasSize(2));
     }
@@ -98,7 +98,7 @@ class BalanceTest {
     /** How many of a topic's brokers, of those that count, is each of 11 to 16. */
     private static int[] loads(String topic, ReassignmentPlan plan, UnaryOperator<List<BrokerId>> counted) {
         int[] loads = new int[6];
-        plan.settled().to().replicas().forEach((id, brokers) -> {
+        plan.decision().to().replicas().forEach((id, brokers) -> {
             if (id.topic().equals(topic)) {
                 counted.apply(brokers).forEach(broker -> loads[broker.value() - 11]++);
             }
@@ -111,12 +111,12 @@ class BalanceTest {
         List<PartitionState> partitions = topic("orders", 30, "1GiB", 1, 2, 3);
         partitions.add(healthy("history", 0, "900GiB", 2, 3, 1));
 
-        Balance balance = plan(first(
+        PlacementBalance balance = plan(first(
                         partitions, new SourceAndDestination(SOURCES, brokers(11, "a", "b", "c", "a", "b", "c"))))
                 .balance();
 
         assertThat(balance.bytes().percent()).isGreaterThan(2);
-        assertThat(balance.bytes().why())
+        assertThat(balance.bytes().explanation())
                 .hasValueSatisfying(why -> assertThat(why).contains("history-0 alone has 900GiB"));
     }
 
@@ -125,7 +125,7 @@ class BalanceTest {
         List<Broker> destinations = new ArrayList<>(brokers(11, "a", "b", "c", "a", "b"));
         destinations.add(new Broker(new BrokerId(16), Optional.of("c"), Optional.of(ByteSize.parse("20GiB"))));
 
-        Balance balance = plan(first(skewed(7, 600), new SourceAndDestination(SOURCES, destinations)))
+        PlacementBalance balance = plan(first(skewed(7, 600), new SourceAndDestination(SOURCES, destinations)))
                 .balance();
 
         assertThat(balance.loads().get(5).bytes()).isLessThanOrEqualTo(ByteSize.parse("20GiB"));
@@ -138,7 +138,7 @@ class BalanceTest {
                 .forEach(size -> destinations.add(new Broker(
                         new BrokerId(11 + destinations.size()), Optional.empty(), Optional.of(ByteSize.parse(size)))));
 
-        Balance balance = plan(first(
+        PlacementBalance balance = plan(first(
                         topic("orders", 90, "5GiB", 1), new SourceAndDestination(withoutRacks(1, 3), destinations)))
                 .balance();
 
@@ -152,10 +152,10 @@ class BalanceTest {
         SourceAndDestination sides =
                 new SourceAndDestination(SOURCES, brokers(11, "a", "b", "b", "b", "c", "c", "c", "c", "c", "c"));
 
-        Balance balance =
+        PlacementBalance balance =
                 plan(first(topic("orders", 300, "1GiB", 1, 2, 3), sides)).balance();
 
-        assertThat(balance.partialRacks())
+        assertThat(balance.rackImbalance())
                 .hasValue(
                         "Broker 11 will hold 300GiB, 3.3 times what it would if racks had equally many brokers: its rack"
                                 + " a has 1 of 10");
@@ -163,16 +163,16 @@ class BalanceTest {
                                 topic("orders", 300, "1GiB", 1, 2, 3),
                                 new SourceAndDestination(SOURCES, brokers(11, "a", "b", "c"))))
                         .balance()
-                        .partialRacks())
+                        .rackImbalance())
                 .isEmpty();
     }
 
     @Test
     void theNewBrokersOfAPartialReplacementLeadTheirShare() {
-        Balance balance = plan(BenchmarkCluster.renewed(3_000, 30, 3).request(AssignmentDecision.NOTHING))
+        PlacementBalance balance = plan(BenchmarkCluster.renewed(3_000, 30, 3).request(AssignmentDecision.NONE))
                 .balance();
 
-        assertThat(balance.loads().stream().mapToInt(Balance.Load::leaders).sum())
+        assertThat(balance.loads().stream().mapToInt(PlacementBalance.BrokerLoad::leaders).sum())
                 .isEqualTo(3_000);
         assertThat(balance.loads()).allSatisfy(load -> assertThat(load.leaders())
                 .as("of 100, on %s", load.broker())
@@ -189,7 +189,7 @@ class BalanceTest {
                 .collect(Collectors.toList());
         SourceAndDestination sides = new SourceAndDestination(brokers(1, "a", "b"), brokers(11, "a", "b", "a", "b"));
 
-        Balance balance = plan(first(partitions, sides)).balance();
+        PlacementBalance balance = plan(first(partitions, sides)).balance();
 
         long fullest = balance.loads().stream()
                 .mapToLong(load -> load.bytes().bytes())
@@ -212,10 +212,10 @@ class BalanceTest {
                 .orElseThrow();
     }
 
-    private static void assertEven(Balance balance) {
+    private static void assertEven(PlacementBalance balance) {
         assertThat(balance.bytes()).isEqualTo(new Deviation(balance.bytes().percent(), Optional.empty()));
-        assertThat(balance.replicas().percent()).isLessThanOrEqualTo(Deviation.AIM_PERCENT);
-        assertThat(balance.leaders().percent()).isLessThanOrEqualTo(Deviation.AIM_PERCENT);
+        assertThat(balance.replicas().percent()).isLessThanOrEqualTo(Deviation.TARGET_PERCENT);
+        assertThat(balance.leaders().percent()).isLessThanOrEqualTo(Deviation.TARGET_PERCENT);
     }
 
     /** Many small partitions and few large ones, RF 2 and 3. */

@@ -12,7 +12,7 @@ import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.guards.GuardProbe;
 import io.convoy.kafka.guards.HiddenTopicsGuard;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.TestPair;
 import io.convoy.plan.model.ChangePlan;
@@ -63,7 +63,7 @@ final class AclScenarios implements AutoCloseable {
     }
 
     void hideTopic() throws Exception {
-        ChangePlan plan = SharedClusterPlan.of("lab", rig.move());
+        ChangePlan plan = SharedClusterPlanBuilder.build("lab", rig.move());
         TestPair.createTopic(HIDDEN, 2, Map.of());
         ResourcePattern prefix = new ResourcePattern(ResourceType.TOPIC, "hr.", PatternType.PREFIXED);
         allow(OWNER, AclOperation.ALL, prefix);
@@ -122,11 +122,11 @@ final class AclScenarios implements AutoCloseable {
     }
 
     private List<SnapshotPlanner> planners() {
-        KafkaSurvey survey = KafkaSurvey.ofTwoClusters(rig.links());
+        PlanningSnapshotReader survey = PlanningSnapshotReader.forTwoClusters(rig.links());
         return List.of(
                 new SharedClusterPlanner(rig.links(), Clock.systemUTC()),
-                TwoClusterPlanner.drainOut(survey),
-                TwoClusterPlanner.mirrorMaker(survey));
+                TwoClusterPlanner.forDrainOut(survey),
+                TwoClusterPlanner.forMirrorMaker(survey));
     }
 
     private List<String> listBlockers(SnapshotPlanner planner) {
@@ -137,7 +137,7 @@ final class AclScenarios implements AutoCloseable {
     }
 
     private TopicVisibility readVisibility(Set<String> suspects) {
-        return rig.links().to(rig.cluster()).through(AclReader::new).readVisibility(List.of(1), suspects);
+        return rig.links().getCluster(rig.cluster()).withAdmin(AclReader::new).readVisibility(List.of(1), suspects);
     }
 
     private List<String> checkGuard(ChangePlan plan, String word, Direction direction) {

@@ -10,10 +10,10 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.kafka.brokers.JoinBrokersHandler;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.client.NotLetInException;
+import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.partitions.ProducerLatency;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.TestPair;
 import io.convoy.lab.nodes.LabNode;
@@ -84,10 +84,10 @@ class KafkaAccessIT {
         SecretReference rotated = SecuredListeners.reference("rotated");
 
         assertBlocked(LISTENERS.scram(rotated), "refused the login of access.credentials (" + rotated + ")");
-        assertThatThrownBy(() -> rig.links().to(rig.cluster()).look()).isInstanceOf(NotLetInException.class);
+        assertThatThrownBy(() -> rig.links().getCluster(rig.cluster()).readState()).isInstanceOf(KafkaAccessException.class);
 
         SecuredListeners.write("rotated", "convoy-user:" + SecuredListeners.PASSWORD);
-        assertThat(rig.links().to(rig.cluster()).look().brokers()).hasSize(1);
+        assertThat(rig.links().getCluster(rig.cluster()).readState().brokers()).hasSize(1);
     }
 
     @Test
@@ -111,7 +111,7 @@ class KafkaAccessIT {
     void aBrokerWithoutTheListenerBetweenBrokersDoesNotStartAndOneWithOtherListenersGetsNoPartition() {
         rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION)
                 .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
-        LabSteps steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
+        LabSteps steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
         ProvisionNodes provision = steps.apply("provision-dc_to", ProvisionNodes.class);
         PlannedNode first = provision.nodes().get(0);
         assertThat(provision.settings())
@@ -147,7 +147,7 @@ class KafkaAccessIT {
         steps.discard(provision, first);
         await().atMost(Duration.ofMinutes(3))
                 .ignoreExceptions()
-                .until(() -> rig.links().to(rig.cluster()).brokers().ids().size() == 1);
+                .until(() -> rig.links().getCluster(rig.cluster()).readLiveBrokers().ids().size() == 1);
 
         assertThat(outcome.toString())
                 .contains("dc-to-1: listener PLAIN is not set, expected SASL_PLAINTEXT")
@@ -159,7 +159,7 @@ class KafkaAccessIT {
     void aCanaryFeelsHowLongProducersWaitAndOnlyOnce() {
         KafkaView view = lookingWithCanary("payments");
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> felt(view).longestStall().isPresent());
+                .until(() -> felt(view).maxWait().isPresent());
         LabNode broker = TestPair.source();
 
         broker.freeze();
@@ -170,7 +170,7 @@ class KafkaAccessIT {
         }
 
         await().atMost(Duration.ofMinutes(3)).until(() -> stallMillis(view) < 300);
-        rig.canaries().rest(rig.cluster());
+        rig.canaries().stopMeasuring(rig.cluster());
         await().atMost(Duration.ofMinutes(3)).until(KafkaAccessIT::noCanaryLives);
     }
 
@@ -178,13 +178,13 @@ class KafkaAccessIT {
     void aCanaryThatCannotWriteSaysWhyAndMakesNoTopic() {
         KafkaView view = lookingWithCanary("compacted");
         await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(felt(view).silence())
+                .untilAsserted(() -> assertThat(felt(view).failure())
                         .hasValueSatisfying(why -> assertThat(why).contains("none is acknowledged", "compacted-0")));
         rig.close();
 
         KafkaView other = lookingWithCanary("nowhere");
 
-        assertThat(felt(other)).isEqualTo(ProducerLatency.Felt.silent("there is no topic nowhere"));
+        assertThat(felt(other)).isEqualTo(ProducerLatency.LatencyReading.failed("there is no topic nowhere"));
         assertThat(rig.look().hasTopic("nowhere")).isFalse();
     }
 
@@ -198,11 +198,11 @@ class KafkaAccessIT {
                 .withCanary("payments");
 
         await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(felt(view).silence()).hasValueSatisfying(why -> assertThat(why)
+                .untilAsserted(() -> assertThat(felt(view).failure()).hasValueSatisfying(why -> assertThat(why)
                         .contains("none is acknowledged: Authentication failed")
                         .doesNotContain("not-the-password")));
         await().atMost(Duration.ofMinutes(3)).until(KafkaAccessIT::noCanaryLives);
-        assertThat(felt(view).silence()).isPresent();
+        assertThat(felt(view).failure()).isPresent();
         assertThat(noCanaryLives()).isTrue();
     }
 
@@ -236,18 +236,18 @@ class KafkaAccessIT {
     }
 
     private long stallMillis(KafkaView view) {
-        return felt(view).longestStall().orElseThrow().toMillis();
+        return felt(view).maxWait().orElseThrow().toMillis();
     }
 
-    private ProducerLatency.Felt felt(KafkaView view) {
-        return rig.canaries().felt(rig.cluster(), view);
+    private ProducerLatency.LatencyReading felt(KafkaView view) {
+        return rig.canaries().readLatency(rig.cluster(), view);
     }
 
     private ChangePlan planned(Access access) {
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION, MirrorMakerPlan.STRATEGY)
+        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION, MirrorMakerPlanBuilder.STRATEGY)
                 .reachedBy(access, Optional.empty())
                 .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
-        return TwoClusterPlanner.mirrorMaker(KafkaSurvey.ofTwoClusters(rig.links()))
+        return TwoClusterPlanner.forMirrorMaker(PlanningSnapshotReader.forTwoClusters(rig.links()))
                 .createPlan("lab", rig.cluster());
     }
 

@@ -2,11 +2,11 @@ package io.convoy.kafka.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.kafka.model.OtherGroup;
-import io.convoy.kafka.model.OtherGroup.Kind;
+import io.convoy.kafka.model.NonConsumerGroup;
+import io.convoy.kafka.model.NonConsumerGroup.GroupKind;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClustersTest;
 import io.convoy.plan.model.ChangePlan;
@@ -23,20 +23,20 @@ class KafkaSnapshotTest {
 
     @Test
     void theChoiceFollowsFromWhatWasSeen() {
-        KafkaSnapshot seen = new KafkaSnapshot(MOVE, PaymentsView.healthy().quorum(), List.of("INTERNAL", "PUBLIC"));
+        KafkaPlanningSnapshot seen = new KafkaPlanningSnapshot(MOVE, PaymentsView.healthy().quorum(), List.of("INTERNAL", "PUBLIC"));
 
-        assertThat(seen.choice().proposed()).isEqualTo("kafka-shared-cluster");
-        assertThat(seen.choice().why()).contains("must offer the listeners INTERNAL, PUBLIC");
+        assertThat(seen.chooseStrategy().proposedStrategy()).isEqualTo("kafka-shared-cluster");
+        assertThat(seen.chooseStrategy().rationale()).contains("must offer the listeners INTERNAL, PUBLIC");
     }
 
     @Test
     void noBrokersAreProposedToJoinWhereStrimziRunsTheOthers() {
-        KafkaSnapshot seen =
-                new KafkaSnapshot(MOVE, PaymentsView.healthy().quorum(), List.of("PLAIN-9092", "REPLICATION-9091"));
+        KafkaPlanningSnapshot seen =
+                new KafkaPlanningSnapshot(MOVE, PaymentsView.healthy().quorum(), List.of("PLAIN-9092", "REPLICATION-9091"));
 
-        assertThat(seen.choice().against("kafka-shared-cluster"))
+        assertThat(seen.chooseStrategy().drawbacksOf("kafka-shared-cluster"))
                 .containsExactly("Strimzi runs its brokers, and no brokers from elsewhere can join them");
-        assertThat(seen.choice().unsolved().orElseThrow()).contains("target.orderMatters");
+        assertThat(seen.chooseStrategy().blockingReason().orElseThrow()).contains("target.orderMatters");
     }
 
     @ParameterizedTest
@@ -50,16 +50,16 @@ class KafkaSnapshotTest {
             """)
     void thePlanSaysWhatBecomesOfGroupsThatItDoesNotFollow(
             String strategy, String subject, Severity severity, String message, String remedy) {
-        List<OtherGroup> others = List.of(
-                new OtherGroup("mails", Kind.SHARE, true),
-                new OtherGroup("orders", Kind.SHARE, false),
-                new OtherGroup("totals", Kind.STREAMS, true));
-        KafkaSnapshot seen = new KafkaSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
-        KafkaSnapshot none = new KafkaSnapshot(MOVE, Optional.empty(), List.of());
+        List<NonConsumerGroup> others = List.of(
+                new NonConsumerGroup("mails", GroupKind.SHARE, true),
+                new NonConsumerGroup("orders", GroupKind.SHARE, false),
+                new NonConsumerGroup("totals", GroupKind.STREAMS, true));
+        KafkaPlanningSnapshot seen = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
+        KafkaPlanningSnapshot none = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of());
         ChangePlan plan = planned(strategy);
 
-        assertThat(none.withOtherGroups(plan)).isEqualTo(plan);
-        assertThat(seen.withOtherGroups(plan).findings())
+        assertThat(none.addNonConsumerGroupFindings(plan)).isEqualTo(plan);
+        assertThat(seen.addNonConsumerGroupFindings(plan).findings())
                 .filteredOn(finding -> finding.subject().equals(subject))
                 .singleElement()
                 .satisfies(finding -> {
@@ -71,22 +71,22 @@ class KafkaSnapshotTest {
 
     private static ChangePlan planned(String strategy) {
         return switch (strategy) {
-            case SharedClusterPlan.STRATEGY -> SharedClusterPlan.of("fleet", PaymentsView.healthy());
-            case MirrorMakerPlan.STRATEGY -> MirrorMakerPlan.of("fleet", MOVE);
-            default -> DrainOutPlan.of("fleet", MOVE);
+            case SharedClusterPlanBuilder.STRATEGY -> SharedClusterPlanBuilder.build("fleet", PaymentsView.healthy());
+            case MirrorMakerPlanBuilder.STRATEGY -> MirrorMakerPlanBuilder.build("fleet", MOVE);
+            default -> DrainOutPlanBuilder.build("fleet", MOVE);
         };
     }
 
     @Test
     void onlyThePlanThatTheInventoryDemandsIsToldWhatElseWouldDo() {
-        KafkaSnapshot unseen =
-                new KafkaSnapshot(new TwoClusterMigration(MOVE.nodes(), Optional.empty()), Optional.empty(), List.of());
-        ChangePlan other = DrainOutPlan.of("fleet", unseen.move());
+        KafkaPlanningSnapshot unseen =
+                new KafkaPlanningSnapshot(new TwoClusterMigration(MOVE.nodes(), Optional.empty()), Optional.empty(), List.of());
+        ChangePlan other = DrainOutPlanBuilder.build("fleet", unseen.migration());
         ChangePlan demanded =
-                SharedClusterPlan.of("fleet", SharedClusterMigration.unobserved(unseen.cluster(), Optional.empty()));
+                SharedClusterPlanBuilder.build("fleet", SharedClusterMigration.fromInventory(unseen.cluster(), Optional.empty()));
 
-        assertThat(unseen.advised(other)).isEqualTo(other);
-        assertThat(unseen.advised(demanded).findings().get(0).message())
+        assertThat(unseen.addStrategyAdvice(other)).isEqualTo(other);
+        assertThat(unseen.addStrategyAdvice(demanded).findings().get(0).message())
                 .startsWith("The inventory demands kafka-shared-cluster.");
     }
 }

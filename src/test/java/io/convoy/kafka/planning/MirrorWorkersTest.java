@@ -14,19 +14,19 @@ class MirrorWorkersTest {
 
     @Test
     void enoughWorkersForADayAreProposedAsFarAsThereAreBrokers() {
-        assertThat(new MirrorWorkers(1, 30, MUCH).findings())
+        assertThat(new MirrorWorkerSizing(1, 30, MUCH).findings())
                 .extracting(Finding::remedy)
                 .anyMatch(remedy -> remedy.contains("'mirrorWorkers: 7'"));
-        assertThat(new MirrorWorkers(1, 3, MUCH).findings())
+        assertThat(new MirrorWorkerSizing(1, 3, MUCH).findings())
                 .extracting(Finding::remedy)
                 .anyMatch(remedy -> remedy.contains("'mirrorWorkers: 3'"));
     }
 
     @Test
     void soManyAreNotWarnedOf() {
-        MirrorWorkers seven = new MirrorWorkers(7, 30, MUCH);
+        MirrorWorkerSizing seven = new MirrorWorkerSizing(7, 30, MUCH);
 
-        assertThat(seven.copying()).isBetween(Duration.ofHours(20), Duration.ofDays(1));
+        assertThat(seven.estimateCopyTime()).isBetween(Duration.ofHours(20), Duration.ofDays(1));
         assertThat(seven.findings()).extracting(Finding::severity).containsExactly(Severity.NOTE);
     }
 }

@@ -3,10 +3,10 @@ package io.convoy.kafka.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
-import io.convoy.kafka.sharedcluster.Circumstances;
-import io.convoy.kafka.sharedcluster.Circumstances.Metadata;
-import io.convoy.kafka.sharedcluster.Circumstances.Room;
-import io.convoy.kafka.sharedcluster.Circumstances.Version;
+import io.convoy.kafka.sharedcluster.StrategyInputs;
+import io.convoy.kafka.sharedcluster.StrategyInputs.MetadataMode;
+import io.convoy.kafka.sharedcluster.StrategyInputs.ReplicaCapacity;
+import io.convoy.kafka.sharedcluster.StrategyInputs.KafkaVersion;
 import io.convoy.kafka.twoclusters.TwoClustersTest;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -46,16 +46,16 @@ class StrategyChoiceTest {
                 row("ny?", stateful("accounts"), SHARED, "need not read two clusters"),
                 row("nyn", stateful("accounts"), MIRROR, "copied to another cluster"),
                 // who keeps the metadata
-                row("y??", metadata(Metadata.ZOOKEEPER, "3.9"), SHARED, "order"),
-                row("y??", metadata(Metadata.SHARED_ZOOKEEPER, "3.9"), SHARED, "starts as a copy"),
-                row("ny?", metadata(Metadata.SHARED_ZOOKEEPER, "3.9"), DRAIN, "nothing has to be copied"),
-                row("y??", metadata(Metadata.STATIC_QUORUM, "4.1"), SHARED, "upgraded to a dynamic one"),
-                row("y??", metadata(Metadata.STATIC_QUORUM, "3.9"), NONE, "upgrade to 4.1"),
-                row("nn?", metadata(Metadata.STATIC_QUORUM, "3.9"), MIRROR, "copied"),
+                row("y??", metadata(MetadataMode.ZOOKEEPER, "3.9"), SHARED, "order"),
+                row("y??", metadata(MetadataMode.SHARED_ZOOKEEPER, "3.9"), SHARED, "starts as a copy"),
+                row("ny?", metadata(MetadataMode.SHARED_ZOOKEEPER, "3.9"), DRAIN, "nothing has to be copied"),
+                row("y??", metadata(MetadataMode.STATIC_QUORUM, "4.1"), SHARED, "upgraded to a dynamic one"),
+                row("y??", metadata(MetadataMode.STATIC_QUORUM, "3.9"), NONE, "upgrade to 4.1"),
+                row("nn?", metadata(MetadataMode.STATIC_QUORUM, "3.9"), MIRROR, "copied"),
                 // versions
-                row("y??", metadata(Metadata.ZOOKEEPER, "2.3"), NONE, "reassign"),
-                row("n??", metadata(Metadata.ZOOKEEPER, "2.3"), MIRROR, "copied"),
-                row("n??", metadata(Metadata.ZOOKEEPER, "2.0"), NONE, "do not support 2.0"),
+                row("y??", metadata(MetadataMode.ZOOKEEPER, "2.3"), NONE, "reassign"),
+                row("n??", metadata(MetadataMode.ZOOKEEPER, "2.3"), MIRROR, "copied"),
+                row("n??", metadata(MetadataMode.ZOOKEEPER, "2.0"), NONE, "do not support 2.0"),
                 // replicas, brokers and racks
                 row("y??", room(3, 3, 2, 2), NONE, "3 replicas, but there are only 2 new brokers"),
                 row("n??", room(3, 3, 2, 2), MIRROR, "copied"),
@@ -68,28 +68,28 @@ class StrategyChoiceTest {
 
     @ParameterizedTest(name = "{0} → {2}: {3}")
     @MethodSource("cases")
-    void proposesWhatSuits(String said, UnaryOperator<Circumstances> as, String proposed, String because) {
-        StrategyChoice choice = StrategyChoice.of(as.apply(usual(said)));
+    void proposesWhatSuits(String said, UnaryOperator<StrategyInputs> as, String proposed, String because) {
+        StrategyChoice choice = StrategyChoice.choose(as.apply(usual(said)));
 
         if (proposed.equals(NONE)) {
-            assertThat(choice.unsolved().orElseThrow()).contains(because);
+            assertThat(choice.blockingReason().orElseThrow()).contains(because);
         } else {
-            assertThat(choice.unsolved()).isEmpty();
-            assertThat(choice.proposed()).isEqualTo(proposed);
-            assertThat(choice.why()).contains(because);
-            assertThat(choice.against().get(proposed)).isEmpty();
+            assertThat(choice.blockingReason()).isEmpty();
+            assertThat(choice.proposedStrategy()).isEqualTo(proposed);
+            assertThat(choice.rationale()).contains(because);
+            assertThat(choice.drawbacks().get(proposed)).isEmpty();
         }
     }
 
     @Test
     void theListenersThatNewBrokersMustOfferAreNamed() {
-        assertThat(StrategyChoice.of(usual("???")).why()).contains("must offer the listeners INTERNAL, PUBLIC");
+        assertThat(StrategyChoice.choose(usual("???")).rationale()).contains("must offer the listeners INTERNAL, PUBLIC");
     }
 
     @Test
     void aProposedPlanSaysWhyAndWhyNotTheOthers() {
-        StrategyChoice choice = StrategyChoice.of(usual("ny?"));
-        ChangePlan plan = new StrategyAdvice(choice).proposed(DrainOutPlan.of("fleet", TwoClustersTest.move()));
+        StrategyChoice choice = StrategyChoice.choose(usual("ny?"));
+        ChangePlan plan = new StrategyAdvice(choice).explainProposed(DrainOutPlanBuilder.build("fleet", TwoClustersTest.move()));
 
         assertThat(plan.summary()).contains("Proposed by Convoy: order may be given up");
         assertThat(plan.findings())
@@ -99,13 +99,13 @@ class StrategyChoiceTest {
                         proposed -> assertThat(proposed).startsWith("Convoy proposes kafka-drain-out: "),
                         mirror -> assertThat(mirror).startsWith("Not kafka-mirror-maker: "),
                         shared -> assertThat(shared).startsWith("Not kafka-shared-cluster: "));
-        assertThat(plan.facts()).contains(new StrategyAdvice(choice).fact());
+        assertThat(plan.facts()).contains(new StrategyAdvice(choice).strategyFact());
     }
 
     @Test
     void whoDemandsAStrategyHearsWhatItGivesUp() {
-        ChangePlan plan = new StrategyAdvice(StrategyChoice.of(usual("y??")))
-                .demanded(MirrorMakerPlan.of("fleet", TwoClustersTest.move()));
+        ChangePlan plan = new StrategyAdvice(StrategyChoice.choose(usual("y??")))
+                .explainExplicit(MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move()));
 
         Finding first = plan.findings().get(0);
         assertThat(first.severity()).isEqualTo(Severity.WARNING);
@@ -117,22 +117,22 @@ class StrategyChoiceTest {
 
     @Test
     void whereNothingSuitsThePlanIsBlocked() {
-        ChangePlan plan = new StrategyAdvice(StrategyChoice.of(usual("y?n")))
-                .proposed(MirrorMakerPlan.of("fleet", TwoClustersTest.move()));
+        ChangePlan plan = new StrategyAdvice(StrategyChoice.choose(usual("y?n")))
+                .explainProposed(MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move()));
 
         assertThat(plan.isBlocked()).isTrue();
     }
 
-    private static Arguments row(String said, UnaryOperator<Circumstances> as, String proposed, String because) {
+    private static Arguments row(String said, UnaryOperator<StrategyInputs> as, String proposed, String because) {
         return Arguments.of(said, as, proposed, because);
     }
 
-    private static Circumstances usual(String said) {
-        return new Circumstances(
+    private static StrategyInputs usual(String said) {
+        return new StrategyInputs(
                 new ClientConstraints(fact(said, 0), fact(said, 1), fact(said, 2), Optional.empty(), Optional.empty()),
-                Metadata.QUORUM,
-                Version.parse("4.3.1"),
-                new Room(3, 3, false, 3, 3, List.of("INTERNAL", "PUBLIC")),
+                MetadataMode.QUORUM,
+                KafkaVersion.parse("4.3.1"),
+                new ReplicaCapacity(3, 3, false, 3, 3, List.of("INTERNAL", "PUBLIC")),
                 List.of());
     }
 
@@ -140,29 +140,29 @@ class StrategyChoiceTest {
         return said.charAt(index) == '?' ? Optional.empty() : Optional.of(said.charAt(index) == 'y');
     }
 
-    private static UnaryOperator<Circumstances> as() {
+    private static UnaryOperator<StrategyInputs> as() {
         return UnaryOperator.identity();
     }
 
-    private static UnaryOperator<Circumstances> stateful(String topic) {
+    private static UnaryOperator<StrategyInputs> stateful(String topic) {
         return usual ->
-                new Circumstances(usual.clients(), usual.metadata(), usual.version(), usual.room(), List.of(topic));
+                new StrategyInputs(usual.clients(), usual.metadata(), usual.version(), usual.capacity(), List.of(topic));
     }
 
-    private static UnaryOperator<Circumstances> metadata(Metadata metadata, String version) {
+    private static UnaryOperator<StrategyInputs> metadata(MetadataMode metadata, String version) {
         return usual ->
-                new Circumstances(usual.clients(), metadata, Version.parse(version), usual.room(), usual.stateful());
+                new StrategyInputs(usual.clients(), metadata, KafkaVersion.parse(version), usual.capacity(), usual.statefulTopics());
     }
 
-    private static UnaryOperator<Circumstances> room(int replicas, int racks, int newBrokers, int newRacks) {
-        return in(new Room(replicas, racks, false, newBrokers, newRacks, List.of()));
+    private static UnaryOperator<StrategyInputs> room(int replicas, int racks, int newBrokers, int newRacks) {
+        return in(new ReplicaCapacity(replicas, racks, false, newBrokers, newRacks, List.of()));
     }
 
-    private static UnaryOperator<Circumstances> mixedRacks() {
-        return in(new Room(3, 2, true, 3, 3, List.of()));
+    private static UnaryOperator<StrategyInputs> mixedRacks() {
+        return in(new ReplicaCapacity(3, 2, true, 3, 3, List.of()));
     }
 
-    private static UnaryOperator<Circumstances> in(Room room) {
-        return usual -> new Circumstances(usual.clients(), usual.metadata(), usual.version(), room, usual.stateful());
+    private static UnaryOperator<StrategyInputs> in(ReplicaCapacity room) {
+        return usual -> new StrategyInputs(usual.clients(), usual.metadata(), usual.version(), room, usual.statefulTopics());
     }
 }

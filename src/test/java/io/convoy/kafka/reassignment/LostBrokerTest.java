@@ -31,13 +31,13 @@ class LostBrokerTest {
 
     @Test
     void aLostSourceBrokerHoldsNobodyUp() {
-        PartitionState left = with(ORDERS, Replicas.atRest(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
+        PartitionState left = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
 
         ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, set(1), false));
 
         assertThat(ModelMove.first(plan).get(0))
                 .isInstanceOfSatisfying(ReassignmentOperation.Add.class, add -> assertThat(
-                                add.replicas().of(ORDERS.id()).orElseThrow())
+                                add.replicas().findReplicas(ORDERS.id()).orElseThrow())
                         .hasSize(3)
                         .endsWith(new BrokerId(2), new BrokerId(3)));
     }
@@ -45,8 +45,8 @@ class LostBrokerTest {
     @Test
     void whatALostDestinationBrokerWasToGetGoesToAnother() {
         AssignmentDecision settled = plan(first(List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
-                .settled();
-        List<BrokerId> before = settled.to().of(ORDERS.id()).orElseThrow();
+                .decision();
+        List<BrokerId> before = settled.to().findReplicas(ORDERS.id()).orElseThrow();
         BrokerId lost = before.get(1);
         PartitionState under = with(
                 ORDERS,
@@ -61,12 +61,12 @@ class LostBrokerTest {
                 .toList();
 
         ReassignmentPlan plan = plan(new ReassignmentRequest(
-                List.of(under.without(Set.of(lost))),
+                List.of(under.withoutBrokers(Set.of(lost))),
                 new SourceAndDestination(SOURCES, alive, Set.of(lost), false),
                 settled,
-                ReassignmentOptions.usual(Crossing.ONCE)));
+                ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
-        assertThat(plan.settled().to().of(ORDERS.id()).orElseThrow()).hasSize(3).doesNotContain(lost);
+        assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSize(3).doesNotContain(lost);
     }
 
     @Test
@@ -77,9 +77,9 @@ class LostBrokerTest {
                 .extracting(Object::toString)
                 .anyMatch(reason -> reason.contains("too few for the replication factor"));
         assertThat(plan(request(List.of(ORDERS), SOURCES, two, set(13), true))
-                        .settled()
+                        .decision()
                         .to()
-                        .of(ORDERS.id())
+                        .findReplicas(ORDERS.id())
                         .orElseThrow())
                 .containsExactlyInAnyOrder(new BrokerId(11), new BrokerId(12));
     }
@@ -93,20 +93,20 @@ class LostBrokerTest {
         assertThat(refusal(request(List.of(fresh), DESTINATIONS, old, Set.of(), false)))
                 .isNotEmpty();
         assertThat(plan(request(List.of(fresh), DESTINATIONS, old, Set.of(), true))
-                        .settled()
+                        .decision()
                         .to()
-                        .of(fresh.id())
+                        .findReplicas(fresh.id())
                         .orElseThrow())
                 .containsExactlyInAnyOrder(new BrokerId(1), new BrokerId(2));
     }
 
     @Test
     void aPartitionThatIsFirstSeenWithALostReplicaKeepsItsReplicationFactor() {
-        PartitionState left = with(ORDERS, Replicas.atRest(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
+        PartitionState left = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
 
         ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, set(1), false));
 
-        assertThat(plan.settled().to().of(ORDERS.id()).orElseThrow()).hasSize(3);
+        assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSize(3);
     }
 
     @Test
@@ -134,12 +134,12 @@ class LostBrokerTest {
     void aTopicThatWasCreatedOnBothSidesLeavesTheNewBrokersOnTheWayBack() {
         SourceAndDestination sides = new SourceAndDestination(SOURCES, DESTINATIONS);
         List<PartitionState> mixed = List.of(healthy("orders", 0, "1GiB", 1, 12, 13));
-        AssignmentDecision there = plan(first(mixed, sides)).settled();
+        AssignmentDecision there = plan(first(mixed, sides)).decision();
 
         ReassignmentPlan back =
-                plan(new ReassignmentRequest(mixed, sides, there, ReassignmentOptions.usual(Crossing.ONCE)).undo());
+                plan(new ReassignmentRequest(mixed, sides, there, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)).reversed());
 
-        assertThat(back.settled().to().of(ORDERS.id()).orElseThrow()).hasSameElementsAs(ids(1, 2, 3));
+        assertThat(back.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSameElementsAs(ids(1, 2, 3));
     }
 
     private static ReassignmentRequest request(
@@ -149,9 +149,9 @@ class LostBrokerTest {
             Set<BrokerId> lost,
             boolean back) {
         return new ReassignmentRequest(
-                partitions.stream().map(partition -> partition.without(lost)).toList(),
+                partitions.stream().map(partition -> partition.withoutBrokers(lost)).toList(),
                 new SourceAndDestination(sources, destinations, lost, back),
-                AssignmentDecision.NOTHING,
-                ReassignmentOptions.usual(Crossing.ONCE));
+                AssignmentDecision.NONE,
+                ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
     }
 }

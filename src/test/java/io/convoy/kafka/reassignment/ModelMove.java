@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.kafka.model.KafkaModel;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.reassignment.RollingMoves.Limits;
+import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,19 +15,19 @@ public final class ModelMove {
 
     private static final Limits USUAL = new Limits(3, 1);
 
-    private final RollingMoves moves;
+    private final ReassignmentScheduler moves;
     private final KafkaModel kafka;
     private final Limits limits;
 
     ModelMove(ReassignmentPlan plan, KafkaModel kafka, Limits limits) {
-        this.moves = new RollingMoves(plan);
+        this.moves = new ReassignmentScheduler(plan);
         this.kafka = kafka;
         this.limits = limits;
     }
 
     /** Returns the operations that the first poll requests. */
     public static List<ReassignmentOperation> first(ReassignmentPlan plan) {
-        return new RollingMoves(plan).next(USUAL);
+        return new ReassignmentScheduler(plan).nextOperations(USUAL);
     }
 
     /** Executes the plan to its end, and returns all operations that were requested. */
@@ -48,15 +48,15 @@ public final class ModelMove {
                 .filter(partition -> partition.replicas().isBeingReassigned())
                 .map(PartitionState::id)
                 .toList();
-        List<ReassignmentOperation> next = moves.next(limits);
+        List<ReassignmentOperation> next = moves.nextOperations(limits);
         assertThat(next.isEmpty() && running.isEmpty())
-                .as("%s partitions are left", moves.open())
+                .as("%s partitions are left", moves.pendingCount())
                 .isFalse();
         kafka.carryOut(next);
         running.stream()
                 .filter(id -> kafka.partition(id).replicas().isBeingReassigned())
                 .forEach(kafka::end);
-        moves.see(kafka.partitions());
+        moves.updateStates(kafka.partitions());
         return next;
     }
 
@@ -69,7 +69,7 @@ public final class ModelMove {
         while (looks-- > 0 && !moves.isComplete()) {
             look();
         }
-        for (ReassignmentOperation broken : moves.next(limits)) {
+        for (ReassignmentOperation broken : moves.nextOperations(limits)) {
             List<PartitionId> ended = new ArrayList<>(broken.partitions());
             ended.removeIf(id -> random.nextBoolean());
             List<PartitionId> begun = new ArrayList<>(broken.partitions());
@@ -77,10 +77,10 @@ public final class ModelMove {
             kafka.carryOut(broken, ended);
             kafka.begin(broken, begun);
         }
-        moves.see(kafka.partitions());
+        moves.updateStates(kafka.partitions());
     }
 
-    RollingMoves moves() {
+    ReassignmentScheduler moves() {
         return moves;
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.BenchmarkCluster;
 import io.convoy.kafka.placement.AssignmentDecision;
-import io.convoy.kafka.reassignment.RollingMoves.Limits;
+import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -29,10 +29,10 @@ class MoveAtScaleTest {
     private static void move(int partitions, int brokers, int megabytesPerSecond, Duration look) {
         ReassignmentRequest request = BenchmarkCluster.replaced(partitions, brokers, brokers)
                 .holding(TOTAL)
-                .request(AssignmentDecision.NOTHING);
+                .request(AssignmentDecision.NONE);
         ReassignmentPlan plan = Planning.plan(request);
         CopyRates rates = new CopyRates(megabytesPerSecond * 1_000_000L, 300_000_000L);
-        Duration busiest = CopyTime.of(plan).at(rates);
+        Duration busiest = CopyWorkload.of(plan).durationAt(rates);
 
         Duration took = new SimulatedCluster(request, rates).move(plan, new Limits(3, 1), look);
 

@@ -4,7 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaModel;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.Replicas;
@@ -28,7 +28,7 @@ public final class Planning {
         });
     }
 
-    public static List<Objection> refusal(ReassignmentRequest request) {
+    public static List<MigrationBlocker> refusal(ReassignmentRequest request) {
         return ReassignmentPlanner.plan(request)
                 .match(
                         plan -> {
@@ -39,15 +39,15 @@ public final class Planning {
 
     public static ReassignmentRequest first(List<PartitionState> partitions, SourceAndDestination sides) {
         return new ReassignmentRequest(
-                partitions, sides, AssignmentDecision.NOTHING, ReassignmentOptions.usual(Crossing.ONCE));
+                partitions, sides, AssignmentDecision.NONE, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
     }
 
     static ReassignmentRequest later(ReassignmentRequest first, ReassignmentPlan plan, KafkaModel kafka) {
-        return new ReassignmentRequest(kafka.partitions(), first.sides(), plan.settled(), first.options());
+        return new ReassignmentRequest(kafka.partitions(), first.sides(), plan.decision(), first.options());
     }
 
     static ReassignmentRequest with(ReassignmentRequest request, ReassignmentOptions options) {
-        return new ReassignmentRequest(request.partitions(), request.sides(), request.settled(), options);
+        return new ReassignmentRequest(request.partitions(), request.sides(), request.decision(), options);
     }
 
     /** Returns one broker for each given rack, with consecutive ids. */
@@ -72,7 +72,7 @@ public final class Planning {
         List<BrokerId> ids = ids(replicas);
         return new PartitionState(
                 new PartitionId(topic, number),
-                Replicas.atRest(ids, Optional.of(ids.get(0)), new HashSet<>(ids)),
+                Replicas.withoutReassignment(ids, Optional.of(ids.get(0)), new HashSet<>(ids)),
                 ByteSize.parse(size),
                 Math.max(1, replicas.length - 1));
     }

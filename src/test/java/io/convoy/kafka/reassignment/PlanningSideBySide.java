@@ -42,8 +42,8 @@ final class PlanningSideBySide {
         Traffic traffic = cluster.traffic();
         for (Traffic known : List.of(Traffic.UNKNOWN, traffic)) {
             ReassignmentRequest request = cluster.request(known);
-            ReassignmentPlan plan = timed(known.written().size() + " rates known", () -> Planning.plan(request));
-            Proposal ours = new Proposal(cluster, plan.settled().to());
+            ReassignmentPlan plan = timed(known.writeRates().size() + " rates known", () -> Planning.plan(request));
+            Proposal ours = new Proposal(cluster, plan.decision().to());
             System.out.printf(
                     "  farthest from the mean: bytes %.2f %%, leaders' bytes in %.2f %%, out %.2f %%%n",
                     ours.bytesOff(),
@@ -54,18 +54,18 @@ final class PlanningSideBySide {
 
     private Assignment compare(BenchmarkCluster cluster) throws Exception {
         System.out.println(cluster.name());
-        ReassignmentRequest request = cluster.request(AssignmentDecision.NOTHING);
+        ReassignmentRequest request = cluster.request(AssignmentDecision.NONE);
         ReassignmentPlan plan = timed("Convoy", () -> Planning.plan(request));
-        ReassignmentRequest later = cluster.request(plan.settled());
+        ReassignmentRequest later = cluster.request(plan.decision());
         timed("Convoy, the same move again", () -> Planning.plan(later));
         Map<?, ?> generated = timed("Kafka", kafka.call(cluster));
 
-        Proposal ours = new Proposal(cluster, plan.settled().to());
+        Proposal ours = new Proposal(cluster, plan.decision().to());
         Proposal theirs = new Proposal(cluster, KafkaGenerate.assignment(generated));
         printBytes(plan.forecast(), ours, theirs);
         printEvenness("Convoy", ours);
         printEvenness("Kafka", theirs);
-        return plan.settled().to();
+        return plan.decision().to();
     }
 
     /**
@@ -89,12 +89,12 @@ final class PlanningSideBySide {
         return Duration.ofNanos(threads.getCurrentThreadCpuTime() - start).toMillis();
     }
 
-    private static void printBytes(Forecast forecast, Proposal ours, Proposal theirs) {
+    private static void printBytes(CopyForecast forecast, Proposal ours, Proposal theirs) {
         System.out.printf(
                 "  bytes copied   Convoy ÷ least possible %.3f, Convoy ÷ Kafka %.3f; over the link Convoy ÷ Kafka %.3f%n",
                 ratio(ours.copied(), ours.least()),
                 ratio(ours.copied(), theirs.copied()),
-                ratio(forecast.acrossLink().bytes(), theirs.copiedFromLeadersAcross()));
+                ratio(forecast.crossSiteBytes().bytes(), theirs.copiedFromLeadersAcross()));
     }
 
     private static void printEvenness(String who, Proposal proposal) {

@@ -19,7 +19,7 @@ import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
-import io.convoy.kafka.reassignment.RollingMoves.Limits;
+import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,28 +39,28 @@ class ReassignmentPlannerTest {
     void crossingOnceBringsOneReplicaAcrossAndTheOthersFromThere() {
         ReassignmentPlan plan = plan(first(ONE, SIDES));
 
-        List<BrokerId> target = plan.settled().to().of(ORDERS).orElseThrow();
+        List<BrokerId> target = plan.decision().to().findReplicas(ORDERS).orElseThrow();
         assertThat(asked(ONE, plan))
                 .containsExactly(
                         new ReassignmentOperation.Add(only(ids(target.get(0).value(), 1, 2, 3))),
                         new ReassignmentOperation.Elect(Map.of(ORDERS, target.get(0))),
                         new ReassignmentOperation.Finish(only(target)));
-        assertThat(plan.forecast()).isEqualTo(new Forecast(size("1GiB"), 3, size("3GiB"), size("1GiB"), size("2GiB")));
+        assertThat(plan.forecast()).isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("1GiB"), size("2GiB")));
     }
 
     @Test
     void everyReplicaAcrossIsThereBeforeTheLeaderMoves() {
         ReassignmentPlan plan =
-                plan(Planning.with(first(ONE, SIDES), ReassignmentOptions.usual(Crossing.EVERY_REPLICA)));
+                plan(Planning.with(first(ONE, SIDES), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.EVERY_REPLICA)));
 
-        List<BrokerId> target = plan.settled().to().of(ORDERS).orElseThrow();
+        List<BrokerId> target = plan.decision().to().findReplicas(ORDERS).orElseThrow();
         assertThat(asked(ONE, plan))
                 .containsExactly(
                         new ReassignmentOperation.Add(only(Stream.concat(target.stream(), ids(1, 2, 3).stream())
                                 .toList())),
                         new ReassignmentOperation.Elect(Map.of(ORDERS, target.get(0))),
                         new ReassignmentOperation.Finish(only(target)));
-        assertThat(plan.forecast()).isEqualTo(new Forecast(size("1GiB"), 3, size("3GiB"), size("3GiB"), size("0B")));
+        assertThat(plan.forecast()).isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("3GiB"), size("0B")));
     }
 
     @Test
@@ -75,7 +75,7 @@ class ReassignmentPlannerTest {
         ReassignmentPlan plan = plan(first(partitions, sides));
 
         for (PartitionState state : partitions) {
-            assertThat(racks(plan.settled().to().of(state.id()).orElseThrow(), sides))
+            assertThat(racks(plan.decision().to().findReplicas(state.id()).orElseThrow(), sides))
                     .isEqualTo(racks(state.replicas().assigned(), sides));
         }
     }
@@ -85,7 +85,7 @@ class ReassignmentPlannerTest {
         ReassignmentRequest request = first(topic("orders", 9, "1GiB", 1, 2, 3), SIDES);
         ReassignmentPlan plan = plan(request);
         PartitionId last = new PartitionId("orders", 8);
-        BrokerId leader = plan.settled().to().of(last).orElseThrow().get(0);
+        BrokerId leader = plan.decision().to().findReplicas(last).orElseThrow().get(0);
         List<PartitionState> now = request.partitions().stream()
                 .map(state -> state.id().equals(last)
                         ? with(
@@ -99,9 +99,9 @@ class ReassignmentPlannerTest {
                         : state)
                 .toList();
 
-        ReassignmentPlan rest = plan(new ReassignmentRequest(now, SIDES, plan.settled(), request.options()));
+        ReassignmentPlan rest = plan(new ReassignmentRequest(now, SIDES, plan.decision(), request.options()));
 
-        assertThat(new RollingMoves(rest).begun()).containsExactly(last);
+        assertThat(new ReassignmentScheduler(rest).startedPartitions()).containsExactly(last);
     }
 
     @Test
@@ -110,11 +110,11 @@ class ReassignmentPlannerTest {
 
         ReassignmentPlan plan = plan(first(List.of(stretched), SIDES));
 
-        assertThat(plan.settled().to().of(ORDERS).orElseThrow())
+        assertThat(plan.decision().to().findReplicas(ORDERS).orElseThrow())
                 .startsWith(new BrokerId(12))
                 .containsExactlyInAnyOrderElementsOf(ids(11, 12, 13));
-        assertThat(plan.forecast().acrossLink()).isEqualTo(size("0B"));
-        assertThat(plan.forecast().insideDestination()).isEqualTo(size("2GiB"));
+        assertThat(plan.forecast().crossSiteBytes()).isEqualTo(size("0B"));
+        assertThat(plan.forecast().localBytes()).isEqualTo(size("2GiB"));
     }
 
     @Test
@@ -124,11 +124,11 @@ class ReassignmentPlannerTest {
         now.add(healthy("new", 0, "1GiB", 3, 1));
 
         ReassignmentPlan later =
-                plan(new ReassignmentRequest(now, SIDES, plan.settled(), ReassignmentOptions.usual(Crossing.ONCE)));
+                plan(new ReassignmentRequest(now, SIDES, plan.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
-        assertThat(later.settled().to().of(ORDERS))
-                .isEqualTo(plan.settled().to().of(ORDERS));
-        assertThat(later.settled().to().of(new PartitionId("new", 0)).orElseThrow())
+        assertThat(later.decision().to().findReplicas(ORDERS))
+                .isEqualTo(plan.decision().to().findReplicas(ORDERS));
+        assertThat(later.decision().to().findReplicas(new PartitionId("new", 0)).orElseThrow())
                 .hasSize(2);
     }
 
@@ -138,7 +138,7 @@ class ReassignmentPlannerTest {
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(ONE, SIDES, state -> {});
         kafka.carryOut(ModelMove.first(plan));
-        int lost = plan.settled().to().of(ORDERS).orElseThrow().get(0).value();
+        int lost = plan.decision().to().findReplicas(ORDERS).orElseThrow().get(0).value();
         List<Broker> sources = new ArrayList<>(SIDES.sources());
         List<Broker> destinations = new ArrayList<>(brokers(21, "a", "b", "c"));
         SIDES.destinations().forEach(broker -> (broker.id().value() == lost ? sources : destinations).add(broker));
@@ -146,7 +146,7 @@ class ReassignmentPlannerTest {
         ReassignmentPlan later = plan(new ReassignmentRequest(
                 kafka.partitions(),
                 new SourceAndDestination(sources, destinations),
-                plan.settled(),
+                plan.decision(),
                 request.options()));
         ModelMove.carryOut(later, kafka);
 
@@ -161,15 +161,15 @@ class ReassignmentPlannerTest {
         ReassignmentRequest request = first(topic("orders", 6, "1GiB", 1, 2, 3), SIDES);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), SIDES, state -> {});
-        RollingMoves moves = new RollingMoves(plan);
+        ReassignmentScheduler moves = new ReassignmentScheduler(plan);
         for (int look = 0; look < 6; look++) {
-            moves.next(new Limits(6, 6)).stream()
+            moves.nextOperations(new Limits(6, 6)).stream()
                     .filter(move -> move.phase() != ReassignmentOperation.Phase.FINISH)
                     .forEach(move -> kafka.carryOut(move, move.partitions()));
-            moves.see(kafka.partitions());
+            moves.updateStates(kafka.partitions());
         }
 
-        ReassignmentPlan undo = plan(Planning.later(request, plan, kafka).undo());
+        ReassignmentPlan undo = plan(Planning.later(request, plan, kafka).reversed());
 
         assertThat(undo.forecast().replicas()).isZero();
         assertThat(undo.isComplete()).isFalse();
@@ -178,11 +178,11 @@ class ReassignmentPlannerTest {
     @Test
     void replicasThatSomebodyHasAddedSinceAPartitionArrivedStay() {
         AssignmentDecision settled =
-                plan(first(topic("orders", 1, "1GiB", 1, 2), SIDES)).settled();
+                plan(first(topic("orders", 1, "1GiB", 1, 2), SIDES)).decision();
         List<PartitionState> grown = topic("orders", 1, "1GiB", 11, 12, 13);
 
         ReassignmentPlan later =
-                plan(new ReassignmentRequest(grown, SIDES, settled, ReassignmentOptions.usual(Crossing.ONCE)));
+                plan(new ReassignmentRequest(grown, SIDES, settled, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         assertThat(later.isComplete()).isTrue();
     }
@@ -194,7 +194,7 @@ class ReassignmentPlannerTest {
 
     private static Set<String> racks(List<BrokerId> brokers, SourceAndDestination sides) {
         return Set.copyOf(brokers.stream()
-                .map(id -> Optional.ofNullable(sides.all().get(id)).orElseThrow())
+                .map(id -> Optional.ofNullable(sides.brokersById().get(id)).orElseThrow())
                 .flatMap(broker -> broker.rack().stream())
                 .toList());
     }

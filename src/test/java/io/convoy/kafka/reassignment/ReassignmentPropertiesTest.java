@@ -13,10 +13,10 @@ import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.RandomKafka;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.placement.AssignmentDecision;
-import io.convoy.kafka.placement.Balance;
+import io.convoy.kafka.placement.PlacementBalance;
 import io.convoy.kafka.placement.Deviation;
 import io.convoy.kafka.placement.SourceAndDestination;
-import io.convoy.kafka.reassignment.RollingMoves.Limits;
+import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -46,11 +46,11 @@ class ReassignmentPropertiesTest {
     void everyStateOnTheWayIsSafeAndTheEndIsTheTarget(long seed) {
         ReassignmentRequest request = RandomKafka.messy(seed);
         ReassignmentPlan plan = plan(request);
-        KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.settled()));
+        KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.decision()));
 
         ModelMove.carryOut(plan, kafka);
 
-        assertArrived(kafka, plan.settled().to());
+        assertArrived(kafka, plan.decision().to());
         assertNothingIsLeft(request.sides().sources(), kafka);
     }
 
@@ -64,7 +64,7 @@ class ReassignmentPropertiesTest {
         Set<BrokerId> destinations = request.sides().destinationIds();
         int available = racks(destinations, request.sides());
         for (PartitionState state : request.partitions()) {
-            List<BrokerId> target = plan.settled().to().of(state.id()).orElseThrow();
+            List<BrokerId> target = plan.decision().to().findReplicas(state.id()).orElseThrow();
             List<BrokerId> kept = state.replicas().assigned().stream()
                     .filter(destinations::contains)
                     .toList();
@@ -85,16 +85,16 @@ class ReassignmentPropertiesTest {
 
         ModelMove.carryOut(plan, kafka);
 
-        Set<BrokerId> sources = new HashSet<>(request.sides().all().keySet());
+        Set<BrokerId> sources = new HashSet<>(request.sides().brokersById().keySet());
         sources.removeAll(request.sides().destinationIds());
         request.partitions().forEach(state -> assertThat(kafka.copies(state.id()))
                 .isEqualTo((int) state.replicas().assigned().stream()
                         .filter(sources::contains)
                         .count()));
-        assertThat(kafka.bytesAcross()).isEqualTo(plan.forecast().acrossLink().bytes());
+        assertThat(kafka.bytesAcross()).isEqualTo(plan.forecast().crossSiteBytes().bytes());
         assertThat(kafka.bytesInside())
-                .isEqualTo(plan.forecast().insideDestination().bytes());
-        assertThat(plan.forecast().ratioToLeast()).isEqualTo(1);
+                .isEqualTo(plan.forecast().localBytes().bytes());
+        assertThat(plan.forecast().ratioToMinimum()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -104,13 +104,13 @@ class ReassignmentPropertiesTest {
         Set<BrokerId> destinations = request.sides().destinationIds();
 
         ReassignmentPlan plan = plan(new ReassignmentRequest(
-                request.partitions(), request.sides(), request.settled(), ReassignmentOptions.usual(Crossing.ONCE)));
+                request.partitions(), request.sides(), request.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         long least = request.partitions().stream()
                 .filter(state -> state.replicas().inSync().stream().noneMatch(destinations::contains))
                 .mapToLong(state -> state.size().bytes())
                 .sum();
-        assertThat(plan.forecast().acrossLink().bytes()).isEqualTo(least);
+        assertThat(plan.forecast().crossSiteBytes().bytes()).isEqualTo(least);
     }
 
     @ParameterizedTest
@@ -124,10 +124,10 @@ class ReassignmentPropertiesTest {
 
         ReassignmentPlan later = plan(later(request, plan, kafka));
 
-        assertThat(later.settled()).isEqualTo(plan.settled());
-        RollingMoves rest = new RollingMoves(later);
-        assertThat(rest.open()).isEqualTo(move.moves().open());
-        assertThat(rest.left()).isEqualTo(move.moves().left());
+        assertThat(later.decision()).isEqualTo(plan.decision());
+        ReassignmentScheduler rest = new ReassignmentScheduler(later);
+        assertThat(rest.pendingCount()).isEqualTo(move.moves().pendingCount());
+        assertThat(rest.remainingBytes()).isEqualTo(move.moves().remainingBytes());
     }
 
     @ParameterizedTest
@@ -135,16 +135,16 @@ class ReassignmentPropertiesTest {
     void aPlanFromTheMiddleOfAMoveCopiesNothingAgain(long seed) {
         ReassignmentRequest request = RandomKafka.messy(seed);
         ReassignmentPlan plan = plan(request);
-        KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.settled()));
+        KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.decision()));
         new ModelMove(plan, kafka, limits(seed)).breakOff(new Random(seed));
 
         ReassignmentPlan rest = plan(later(request, plan, kafka));
         ModelMove.carryOut(rest, kafka);
 
-        assertArrived(kafka, plan.settled().to());
+        assertArrived(kafka, plan.decision().to());
         request.partitions().forEach(state -> assertThat(kafka.copies(state.id()))
                 .isLessThanOrEqualTo(
-                        plan.settled().to().of(state.id()).orElseThrow().size()));
+                        plan.decision().to().findReplicas(state.id()).orElseThrow().size()));
     }
 
     @ParameterizedTest
@@ -152,14 +152,14 @@ class ReassignmentPropertiesTest {
     void fromAnyStateTheUndoLeadsBackSafely(long seed) {
         ReassignmentRequest request = RandomKafka.fresh(seed);
         ReassignmentPlan plan = plan(request);
-        KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.settled()));
+        KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.decision()));
         new ModelMove(plan, kafka, limits(seed)).breakOff(new Random(seed));
 
-        ReassignmentRequest back = later(request, plan, kafka).undo();
+        ReassignmentRequest back = later(request, plan, kafka).reversed();
         ReassignmentPlan undo = plan(back);
         ModelMove.carryOut(undo, kafka);
 
-        assertArrived(kafka, plan.settled().from());
+        assertArrived(kafka, plan.decision().from());
         assertThat(plan(later(back, undo, kafka)).isComplete()).isTrue();
     }
 
@@ -178,7 +178,7 @@ class ReassignmentPropertiesTest {
         Map<PartitionId, Integer> dropped = new HashMap<>();
         request.partitions().forEach(state -> dropped.put(state.id(), dropped(state, there)));
 
-        ReassignmentPlan undo = plan(later(request, plan, there).undo());
+        ReassignmentPlan undo = plan(later(request, plan, there).reversed());
         KafkaModel back = new KafkaModel(there.partitions(), request.sides().swapped(), state -> {});
         ModelMove.carryOut(undo, back);
 
@@ -193,7 +193,7 @@ class ReassignmentPropertiesTest {
         Collections.shuffle(shuffled, new Random(seed));
 
         ReassignmentPlan plan =
-                plan(new ReassignmentRequest(shuffled, request.sides(), request.settled(), request.options()));
+                plan(new ReassignmentRequest(shuffled, request.sides(), request.decision(), request.options()));
 
         assertThat(plan).isEqualTo(plan(request));
     }
@@ -201,10 +201,10 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void whatIsNotEvenIsExplained(long seed) {
-        Balance balance = plan(RandomKafka.messy(seed)).balance();
+        PlacementBalance balance = plan(RandomKafka.messy(seed)).balance();
 
         for (Deviation deviation : List.of(balance.bytes(), balance.replicas(), balance.leaders())) {
-            assertThat(deviation.why().isPresent()).isEqualTo(deviation.percent() > Deviation.AIM_PERCENT);
+            assertThat(deviation.explanation().isPresent()).isEqualTo(deviation.percent() > Deviation.TARGET_PERCENT);
         }
     }
 
@@ -225,20 +225,20 @@ class ReassignmentPropertiesTest {
             Replicas replicas = now.replicas();
             Set<BrokerId> certain = new HashSet<>(replicas.inSync());
             certain.removeAll(replicas.adding());
-            List<BrokerId> target = settled.to().of(now.id()).orElseThrow();
+            List<BrokerId> target = settled.to().findReplicas(now.id()).orElseThrow();
             List<BrokerId> origin = java.util.Objects.requireNonNull(before.get(now.id()))
                     .replicas()
                     .assigned();
-            assertThat(certain).hasSizeGreaterThanOrEqualTo(now.minInSync(origin.size()));
+            assertThat(certain).hasSizeGreaterThanOrEqualTo(now.effectiveMinInSync(origin.size()));
             assertThat(certain).contains(replicas.leader().orElseThrow());
-            assertThat(racks(replicas.present(), request.sides()))
+            assertThat(racks(replicas.existing(), request.sides()))
                     .isGreaterThanOrEqualTo(Math.min(racks(origin, request.sides()), racks(target, request.sides())));
         };
     }
 
     private static void assertArrived(KafkaModel kafka, Assignment target) {
         for (PartitionState state : kafka.partitions()) {
-            List<BrokerId> wanted = target.of(state.id()).orElseThrow();
+            List<BrokerId> wanted = target.findReplicas(state.id()).orElseThrow();
             assertThat(state.replicas().assigned()).isEqualTo(wanted);
             assertThat(state.replicas().leader()).contains(wanted.get(0));
             assertThat(state.replicas().isBeingReassigned()).isFalse();
@@ -252,7 +252,7 @@ class ReassignmentPropertiesTest {
     }
 
     private static int racks(Collection<BrokerId> ids, SourceAndDestination sides) {
-        Map<BrokerId, Broker> all = sides.all();
+        Map<BrokerId, Broker> all = sides.brokersById();
         return (int) ids.stream()
                 .map(id -> java.util.Objects.requireNonNull(all.get(id)).rack())
                 .distinct()

@@ -13,7 +13,7 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.placement.SourceAndDestination;
 import io.convoy.kafka.reassignment.ReassignmentOperation.Phase;
-import io.convoy.kafka.reassignment.RollingMoves.Limits;
+import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +32,10 @@ class RollingMovesTest {
         PartitionState large = healthy("large", 0, "900GiB", 1, 2, 3);
         partitions.add(large);
         KafkaModel kafka = model(partitions);
-        RollingMoves moves = new RollingMoves(plan(first(partitions, SIDES)));
+        ReassignmentScheduler moves = new ReassignmentScheduler(plan(first(partitions, SIDES)));
 
-        for (int look = 0; look < 200 && moves.open() > 1; look++) {
-            for (ReassignmentOperation next : moves.next(new Limits(2, 1))) {
+        for (int look = 0; look < 200 && moves.pendingCount() > 1; look++) {
+            for (ReassignmentOperation next : moves.nextOperations(new Limits(2, 1))) {
                 List<PartitionId> small = next.partitions().stream()
                         .filter(id -> !id.equals(large.id()))
                         .toList();
@@ -44,21 +44,21 @@ class RollingMovesTest {
                     kafka.begin(next, List.of(large.id()));
                 }
             }
-            moves.see(kafka.partitions());
+            moves.updateStates(kafka.partitions());
         }
 
-        assertThat(moves.begun()).containsExactly(large.id());
-        assertThat(moves.open()).isEqualTo(1);
+        assertThat(moves.startedPartitions()).containsExactly(large.id());
+        assertThat(moves.pendingCount()).isEqualTo(1);
     }
 
     @Test
     void noBrokerSendsOrReceivesMoreThanItsPlaces() {
         List<PartitionState> partitions = topic("orders", 30, "1GiB", 1, 2, 3);
         partitions.addAll(topic("views", 30, "1GiB", 2, 3, 1));
-        RollingMoves moves = new RollingMoves(plan(first(partitions, SIDES)));
+        ReassignmentScheduler moves = new ReassignmentScheduler(plan(first(partitions, SIDES)));
 
-        List<ReassignmentOperation> next = moves.next(new Limits(4, 1));
-        List<ReassignmentOperation> again = moves.next(new Limits(4, 1));
+        List<ReassignmentOperation> next = moves.nextOperations(new Limits(4, 1));
+        List<ReassignmentOperation> again = moves.nextOperations(new Limits(4, 1));
 
         ReassignmentOperation.Add add = (ReassignmentOperation.Add) next.get(0);
         Map<BrokerId, Long> received = add.replicas().replicas().values().stream()

@@ -4,7 +4,7 @@ import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaModel;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.reassignment.RollingMoves.Limits;
+import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,13 +53,13 @@ public final class SimulatedCluster {
 
     /** Executes the whole plan with the given poll interval, and returns how long it takes. */
     Duration move(ReassignmentPlan plan, Limits limits, Duration look) {
-        RollingMoves moves = new RollingMoves(plan);
+        ReassignmentScheduler moves = new ReassignmentScheduler(plan);
         long looks = 0;
         while (!moves.isComplete()) {
             List<PartitionId> changed = new ArrayList<>();
-            moves.next(limits).forEach(operation -> changed.addAll(begin(operation)));
+            moves.nextOperations(limits).forEach(operation -> changed.addAll(begin(operation)));
             changed.addAll(copy(look));
-            moves.see(changed.stream().distinct().map(kafka::partition).toList());
+            moves.updateStates(changed.stream().distinct().map(kafka::partition).toList());
             looks++;
         }
         return look.multipliedBy(looks);
@@ -97,7 +97,7 @@ public final class SimulatedCluster {
             receiving.merge(place(copy), 1, Integer::sum);
         });
         for (Copy copy : running) {
-            long rate = sources.contains(copy.from) ? rates.link() : rates.inside();
+            long rate = sources.contains(copy.from) ? rates.crossSiteRate() : rates.localRate();
             int sharers = Math.max(sending.getOrDefault(copy.from, 1), receiving.getOrDefault(place(copy), 1));
             copy.left -= (double) rate * time.toMillis() / 1000 / sharers;
         }

@@ -39,10 +39,10 @@ class TrafficTest {
     void whatManyGroupsReadIsSpreadOverLeadersToo() {
         Traffic written = traffic();
         Map<PartitionId, Integer> readers = new HashMap<>();
-        written.written()
+        written.writeRates()
                 .keySet()
                 .forEach(id -> readers.put(id, id.topic().endsWith("7") && id.partition() < 3 ? 20 : 1));
-        Traffic read = new Traffic(written.written(), readers);
+        Traffic read = new Traffic(written.writeRates(), readers);
         Traffic sent =
                 new Traffic(readers.keySet().stream().collect(Collectors.toMap(id -> id, id -> read.bytesOut(id, 3))));
 
@@ -71,9 +71,9 @@ class TrafficTest {
     /** Of the broker that gets most, as a multiple of the mean; by the first replicas of each partition. */
     private static double most(ReassignmentPlan plan, Traffic traffic, int replicas) {
         Map<BrokerId, Long> written = new HashMap<>();
-        plan.settled().to().replicas().forEach((id, brokers) -> {
+        plan.decision().to().replicas().forEach((id, brokers) -> {
             List<BrokerId> some = brokers.subList(0, replicas);
-            some.forEach(broker -> written.merge(broker, traffic.written().getOrDefault(id, 0L), Long::sum));
+            some.forEach(broker -> written.merge(broker, traffic.writeRates().getOrDefault(id, 0L), Long::sum));
         });
         double mean =
                 written.values().stream().mapToLong(rate -> rate).average().orElseThrow();

@@ -18,7 +18,7 @@ class CircumstancesFindingsTest {
     void aServiceThatLetsNoBrokersInBlocksTheSharedClusterWithTheWayOut() {
         SharedClusterMigration move = PaymentsView.seen(seenAt("redpanda.5a3c", "127.21.1.1"));
 
-        assertThat(SharedClusterPlan.of("demo", move).findings())
+        assertThat(SharedClusterPlanBuilder.build("demo", move).findings())
                 .filteredOn(finding -> finding.severity() == Severity.BLOCKER)
                 .anySatisfy(finding -> {
                     assertThat(finding.message()).contains("Redpanda runs its brokers");

@@ -13,8 +13,8 @@ import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.clients.BrokerBeans;
-import io.convoy.kafka.clients.ClientNaming;
+import io.convoy.kafka.clients.BrokerMetricsReader;
+import io.convoy.kafka.clients.ClientMetricsQuota;
 import io.convoy.kafka.clients.ClientSurvey;
 import io.convoy.kafka.clients.NameClientsHandler;
 import io.convoy.kafka.clients.ProducerWaits;
@@ -47,7 +47,7 @@ final class ClientScenarios implements AutoCloseable {
 
     private final KafkaRig rig;
     private final LabSteps steps;
-    private final BrokerBeans beans = new BrokerBeans();
+    private final BrokerMetricsReader beans = new BrokerMetricsReader();
     private final Admin admin = new KafkaRoute(OLD_SERVERS).admin(Duration.ofMinutes(1));
 
     ClientScenarios(KafkaRig rig, LabSteps steps) {
@@ -69,7 +69,7 @@ final class ClientScenarios implements AutoCloseable {
                 .anyMatch(line -> line.startsWith("client transactional-id="))
                 .anyMatch(line ->
                         line.matches("client consumer-witness-\\d+: Consumer in group witness, which reads witness.")));
-        assertThat(ClientSurvey.describeClients(rig.links().whole(rig.cluster())))
+        assertThat(ClientSurvey.describeClients(rig.links().getTopicAdmin(rig.cluster())))
                 .anyMatch(line -> line.matches("consumer group witness, .*consumer-witness-\\d+ at 127.0.0.1"));
     }
 
@@ -138,7 +138,7 @@ final class ClientScenarios implements AutoCloseable {
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
         // The broker that answers may not have received the change yet.
         await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(rig.links().to(rig.cluster()).through(ClientNaming::new))
+                .untilAsserted(() -> assertThat(rig.links().getCluster(rig.cluster()).withAdmin(ClientMetricsQuota::new))
                         .hasToString("request_percentage=none for convoy"));
     }
 

@@ -81,7 +81,7 @@ class DedicatedControllersIT {
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 50);
         rig = new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLERS, NEW_CONTROLLERS);
-        steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
         before = rig.replicas();
     }
 

@@ -102,7 +102,7 @@ class LostBrokersIT {
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 20);
         try (KafkaRig planner = rig()) {
-            steps = new LabSteps(SharedClusterPlan.of("lab", planner.move()), planner.cluster());
+            steps = new LabSteps(SharedClusterPlanBuilder.build("lab", planner.move()), planner.cluster());
         }
     }
 

@@ -80,7 +80,7 @@ class SharedClusterMoveIT {
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 100);
         transactions = TransactionWitness.start(SOURCE.bootstrapServers(), Duration.ofMillis(50));
         rig = new KafkaRig(SOURCE, DESTINATION).withCanary("load-1");
-        steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
         clients = new ClientScenarios(rig, steps);
         before = rig.replicas();
     }

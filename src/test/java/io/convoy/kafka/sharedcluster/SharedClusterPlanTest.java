@@ -86,7 +86,7 @@ class SharedClusterPlanTest {
     @Test
     void aClusterThatCannotBeMovedThisWayIsBlockedWithARemedy() {
         assertBlocked(
-                SharedClusterMigration.unobserved(PaymentsView.cluster(), Optional.empty()),
+                SharedClusterMigration.fromInventory(PaymentsView.cluster(), Optional.empty()),
                 "Convoy could not observe");
         assertBlocked(PaymentsView.inZooKeeper(), "ZooKeeper");
         assertBlocked(
@@ -97,9 +97,9 @@ class SharedClusterPlanTest {
 
     @Test
     void aSketchSaysThatItIsOneWhyAndNamesNoBrokersThatNobodyHasSeen() {
-        ChangePlan sketch = SharedClusterPlan.of(
+        ChangePlan sketch = SharedClusterPlanBuilder.build(
                 "demo-kafka",
-                SharedClusterMigration.unobserved(PaymentsView.cluster(), Optional.of("Kafka gave no answer")));
+                SharedClusterMigration.fromInventory(PaymentsView.cluster(), Optional.of("Kafka gave no answer")));
 
         assertThat(PlanMarkdown.render(sketch))
                 .contains(
@@ -115,7 +115,7 @@ class SharedClusterPlanTest {
         long rate = PaymentsView.healthy().throttle().orElseThrow();
 
         assertBlocked(PaymentsView.writtenTo(new Traffic(Map.of(busy, rate))), "never end: payments-1");
-        assertThat(SharedClusterPlan.of("demo-kafka", PaymentsView.writtenTo(new Traffic(Map.of(busy, rate - 1))))
+        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.writtenTo(new Traffic(Map.of(busy, rate - 1))))
                         .isBlocked())
                 .isFalse();
     }
@@ -125,7 +125,7 @@ class SharedClusterPlanTest {
         assertBlocked(
                 PaymentsView.withCanary("nowhere"), "Topic nowhere, named in target.canaryTopic, does not exist.");
 
-        assertThat(SharedClusterPlan.of("demo-kafka", PaymentsView.withCanary("payments"))
+        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.withCanary("payments"))
                         .findings())
                 .filteredOn(finding -> finding.subject().equals("canary"))
                 .singleElement()
@@ -157,20 +157,20 @@ class SharedClusterPlanTest {
     }
 
     private static List<Finding> aboutLeaders(Map<String, String> settings) {
-        return SharedClusterPlan.of("demo-kafka", PaymentsView.whoseFileSays(settings)).findings().stream()
+        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.whoseFileSays(settings)).findings().stream()
                 .filter(finding -> finding.subject().equals("leaders"))
                 .toList();
     }
 
     private static List<Finding> aboutProducers(SharedClusterMigration move) {
-        return SharedClusterPlan.of("demo-kafka", move).findings().stream()
+        return SharedClusterPlanBuilder.build("demo-kafka", move).findings().stream()
                 .filter(finding -> finding.subject().equals("producers"))
                 .toList();
     }
 
     @Test
     void aStaticQuorumIsUpgradedBeforeNewControllersCome() {
-        ChangePlan plan = SharedClusterPlan.of("demo-kafka", PaymentsView.withStaticQuorum());
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.withStaticQuorum());
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
@@ -180,7 +180,7 @@ class SharedClusterPlanTest {
 
     @Test
     void controllersThatAreNoBrokersAreReplacedByNodesOfTheirOwn() {
-        ChangePlan plan = SharedClusterPlan.of("demo-kafka", PaymentsView.withControllersApart());
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.withControllersApart());
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
@@ -212,7 +212,7 @@ class SharedClusterPlanTest {
                 .map(broker -> new LiveBroker(broker.id(), broker.host(), broker.port(), Optional.empty()))
                 .toList();
 
-        ChangePlan plan = SharedClusterPlan.of(
+        ChangePlan plan = SharedClusterPlanBuilder.build(
                 "demo-kafka",
                 PaymentsView.seen(PaymentsView.with(rackless, List.of(PaymentsView.partition(0, 1, 2, 3)))));
 
@@ -235,7 +235,7 @@ class SharedClusterPlanTest {
     }
 
     private static void assertBlocked(SharedClusterMigration move, String because) {
-        ChangePlan plan = SharedClusterPlan.of("demo-kafka", move);
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", move);
 
         assertThat(plan.findings())
                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -246,6 +246,6 @@ class SharedClusterPlanTest {
     }
 
     private static ChangePlan planned() {
-        return SharedClusterPlan.of("demo-kafka", PaymentsView.healthy());
+        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.healthy());
     }
 }

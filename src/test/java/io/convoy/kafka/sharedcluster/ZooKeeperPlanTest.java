@@ -9,20 +9,20 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.EnsembleView;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.model.ServerState;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.kafka.model.Traffic;
-import io.convoy.kafka.zookeeper.MetadataServers;
-import io.convoy.kafka.zookeeper.Promotion;
+import io.convoy.kafka.zookeeper.ZooKeeperMigration;
+import io.convoy.kafka.zookeeper.PromotionAssessment;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
@@ -125,13 +125,13 @@ public class ZooKeeperPlanTest {
     }
 
     private static @Nullable String session(Map<String, String> oldFile) {
-        SharedClusterMigration move = move(Condition.LEADER);
-        return BrokerSettings.brokers(new SharedClusterMigration(
+        SharedClusterMigration move = move(ServerMode.LEADER);
+        return JoiningBrokerSettings.provisionBrokers(new SharedClusterMigration(
                         move.nodes(),
                         move.observed(),
                         move.quorum(),
                         move.zookeeper(),
-                        new BrokerFile(oldFile, Set.of()),
+                        new BrokerConfiguration(oldFile, Set.of()),
                         move.traffic()))
                 .settings()
                 .get("zookeeper.session.timeout.ms");
@@ -139,13 +139,13 @@ public class ZooKeeperPlanTest {
 
     @Test
     void anEnsembleThatCannotBeJoinedBlocksWithARemedy() {
-        assertBlocked(Condition.STANDALONE, "standalone");
-        assertBlocked(Condition.LOOKING, "do not vote");
-        assertBlocked(Condition.SILENT, "do not vote");
+        assertBlocked(ServerMode.STANDALONE, "standalone");
+        assertBlocked(ServerMode.LOOKING, "do not vote");
+        assertBlocked(ServerMode.SILENT, "do not vote");
     }
 
-    private static void assertBlocked(Condition condition, String because) {
-        assertThat(SharedClusterPlan.of("demo", move(condition)).findings())
+    private static void assertBlocked(ServerMode condition, String because) {
+        assertThat(SharedClusterPlanBuilder.build("demo", move(condition)).findings())
                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .anySatisfy(finding -> {
                     assertThat(finding.message()).contains(because);
@@ -155,23 +155,23 @@ public class ZooKeeperPlanTest {
 
     @Test
     void whatZooKeeperProtectsIsFoundBeforeAnythingIsGivenUp() {
-        SharedClusterMigration move = move(Condition.LEADER);
-        MetadataServers servers = move.zookeeper().orElseThrow();
-        MetadataServers guarded = new MetadataServers(
+        SharedClusterMigration move = move(ServerMode.LEADER);
+        ZooKeeperMigration servers = move.zookeeper().orElseThrow();
+        ZooKeeperMigration guarded = new ZooKeeperMigration(
                 servers.cluster(),
                 servers.source(),
                 servers.targets(),
-                servers.seen(),
+                servers.ensemble(),
                 servers.promotion(),
                 List.of("/views"),
                 Map.of());
 
-        assertThat(ZooKeeperSecurity.of(move.inherited(), servers)).isEmpty();
-        assertThat(ZooKeeperSecurity.of(move.inherited(), guarded))
+        assertThat(ZooKeeperSecurityFindings.of(move.sourceConfiguration(), servers)).isEmpty();
+        assertThat(ZooKeeperSecurityFindings.of(move.sourceConfiguration(), guarded))
                 .singleElement()
                 .matches(finding -> finding.message().contains("/views") && finding.severity() == Severity.BLOCKER);
-        assertThat(ZooKeeperSecurity.of(
-                        new BrokerFile(
+        assertThat(ZooKeeperSecurityFindings.of(
+                        new BrokerConfiguration(
                                 Map.of("zookeeper.set.acl", "true", "zookeeper.ssl.client.enable", "true"), Set.of()),
                         servers))
                 .hasSize(2);
@@ -179,8 +179,8 @@ public class ZooKeeperPlanTest {
 
     @Test
     void anEnsembleThatMayBeReconfiguredHandsItsVotesOverAndNothingIsForkedOrDeleted() {
-        Promotion possible = new Promotion(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
-        ChangePlan plan = SharedClusterPlan.of("demo", alone(possible));
+        PromotionAssessment possible = new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo", alone(possible));
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
@@ -201,8 +201,8 @@ public class ZooKeeperPlanTest {
 
     @Test
     void aForkThatCouldHaveBeenAHandingOverSaysWhyItIsNoneAndWhatWouldMakeItOne() {
-        ChangePlan plan = SharedClusterPlan.of(
-                "demo", alone(new Promotion(List.of(), List.of(new Objection("Nobody may", "Let somebody.")))));
+        ChangePlan plan = SharedClusterPlanBuilder.build(
+                "demo", alone(new PromotionAssessment(List.of(), List.of(new MigrationBlocker("Nobody may", "Let somebody.")))));
 
         assertThat(step(plan, "fork-metadata").why()).contains("Nobody may");
         assertThat(plan.findings()).anySatisfy(finding -> {
@@ -255,9 +255,9 @@ public class ZooKeeperPlanTest {
     }
 
     private static List<String> blockers(EnsembleView seen, Map<String, String> chosen, String target) {
-        SharedClusterMigration move = move(Condition.LEADER);
-        MetadataServers usual = move.zookeeper().orElseThrow();
-        MetadataServers servers = new MetadataServers(
+        SharedClusterMigration move = move(ServerMode.LEADER);
+        ZooKeeperMigration usual = move.zookeeper().orElseThrow();
+        ZooKeeperMigration servers = new ZooKeeperMigration(
                 usual.cluster(),
                 usual.source(),
                 List.of(Endpoint.parse(target)),
@@ -279,44 +279,44 @@ public class ZooKeeperPlanTest {
     }
 
     /** The same in an ensemble that nobody shares. */
-    public static SharedClusterMigration alone(Promotion promotion) {
-        SharedClusterMigration move = move(Condition.LEADER);
-        MetadataServers servers = move.zookeeper().orElseThrow();
+    public static SharedClusterMigration alone(PromotionAssessment promotion) {
+        SharedClusterMigration move = move(ServerMode.LEADER);
+        ZooKeeperMigration servers = move.zookeeper().orElseThrow();
         KafkaMetadata source = servers.source();
         return new SharedClusterMigration(
                 move.nodes(),
                 move.observed(),
                 move.quorum(),
-                Optional.of(new MetadataServers(
+                Optional.of(new ZooKeeperMigration(
                         servers.cluster(),
                         new KafkaMetadata(source.mode(), source.servers(), source.chroot(), List.of()),
                         servers.targets(),
-                        servers.seen(),
+                        servers.ensemble(),
                         promotion)),
-                move.inherited(),
+                move.sourceConfiguration(),
                 move.traffic());
     }
 
     private static ChangePlan planned() {
-        return SharedClusterPlan.of("demo", move(Condition.LEADER));
+        return SharedClusterPlanBuilder.build("demo", move(ServerMode.LEADER));
     }
 
-    public static SharedClusterMigration move(Condition condition) {
+    public static SharedClusterMigration move(ServerMode condition) {
         KafkaCluster clicks = clicks();
         Endpoint server = clicks.metadata().orElseThrow().servers().get(0);
         EnsembleView seen = new EnsembleView(
-                EnsembleConfig.parse(ONE_VOTER), List.of(new ServerState(server, condition, Optional.of("3.8.4"))));
+                EnsembleConfig.parse(ONE_VOTER), List.of(new ZooKeeperServerState(server, condition, Optional.of("3.8.4"))));
         return new SharedClusterMigration(
-                MovingNodes.of(clicks),
+                MigrationNodes.of(clicks),
                 Optional.of(new KafkaView("cluster", brokers(), List.of(PaymentsView.partition(0, 1, 2, 3)))),
                 Optional.empty(),
-                Optional.of(new MetadataServers(
+                Optional.of(new ZooKeeperMigration(
                         clicks.name(),
                         clicks.metadata().orElseThrow(),
                         clicks.target().orElseThrow().zookeeperServers(),
                         seen,
-                        Promotion.byInventory(clicks.metadata().orElseThrow()))),
-                new BrokerFile(
+                        PromotionAssessment.fromInventory(clicks.metadata().orElseThrow()))),
+                new BrokerConfiguration(
                         Map.of(
                                 "broker.rack", "kafka_old-r1",
                                 "default.replication.factor", "3",
@@ -333,7 +333,7 @@ public class ZooKeeperPlanTest {
                 .mapToObj(id -> new LiveBroker(
                         new BrokerId(id),
                         "127.31.1." + id,
-                        MovingNodes.PORT,
+                        MigrationNodes.DEFAULT_PORT,
                         Optional.of("kafka_old-r" + (id == 2 ? 2 : 1))))
                 .toList();
     }

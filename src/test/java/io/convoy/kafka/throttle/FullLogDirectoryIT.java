@@ -107,12 +107,12 @@ class FullLogDirectoryIT {
                     .contains("Almost no space is left", "broker 101");
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> replicas(rig).adding().isEmpty());
-            assertThat(replicas(rig).present()).containsExactly(new BrokerId(1));
+            assertThat(replicas(rig).existing()).containsExactly(new BrokerId(1));
 
             Files.delete(ballast);
 
             rig.goOn(mover, THERE, Outcome.Done.class::isInstance);
-            assertThat(replicas(rig).present()).containsExactly(new BrokerId(101));
+            assertThat(replicas(rig).existing()).containsExactly(new BrokerId(101));
         }
     }
 

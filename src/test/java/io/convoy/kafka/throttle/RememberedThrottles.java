@@ -11,33 +11,33 @@ import java.util.concurrent.ConcurrentHashMap;
  * Stores throttles in memory. Like the database, it outlives the handlers; {@link ThrottlesTest} checks that both
  * behave the same.
  */
-public final class RememberedThrottles implements Throttles {
+public final class RememberedThrottles implements ThrottleLedger {
 
     private final Map<ClusterName, ThrottleRow> kept = new ConcurrentHashMap<>();
     private final Map<ClusterName, Thread> atIt = new ConcurrentHashMap<>();
 
     @Override
-    public Optional<Throttle> on(ClusterName cluster) {
-        return Optional.ofNullable(kept.get(cluster)).map(ThrottleRow::throttle);
+    public Optional<Throttle> findThrottle(ClusterName cluster) {
+        return Optional.ofNullable(kept.get(cluster)).map(ThrottleRow::toThrottle);
     }
 
     @Override
-    public List<ClusterName> throttled() {
+    public List<ClusterName> listThrottledClusters() {
         return List.copyOf(kept.keySet());
     }
 
     @Override
-    public void keep(ClusterName cluster, Throttle throttle) {
+    public void save(ClusterName cluster, Throttle throttle) {
         kept.put(cluster, new ThrottleRow(cluster.value(), throttle));
     }
 
     @Override
-    public void forget(ClusterName cluster) {
+    public void deleteThrottle(ClusterName cluster) {
         kept.remove(cluster);
     }
 
     @Override
-    public <T> Optional<T> alone(ClusterName cluster, Callable<T> work) {
+    public <T> Optional<T> tryWithLock(ClusterName cluster, Callable<T> work) {
         if (atIt.putIfAbsent(cluster, Thread.currentThread()) != null) {
             return Optional.empty();
         }

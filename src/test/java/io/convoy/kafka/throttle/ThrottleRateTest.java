@@ -3,7 +3,7 @@ package io.convoy.kafka.throttle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.convoy.kafka.throttle.ThrottleRate.Felt;
+import io.convoy.kafka.throttle.ThrottleRate.CopyCondition;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
@@ -33,14 +33,14 @@ class ThrottleRateTest {
         "   1,    1, OTHERS_LAG,           1",
         "   1,    1, COPY_STANDS_STILL,    2"
     })
-    void aBeatLaterItIs(long planned, long now, Felt felt, long then) {
-        assertThat(new ThrottleRate(planned, now).after(felt).now()).isEqualTo(then);
+    void aBeatLaterItIs(long planned, long now, CopyCondition felt, long then) {
+        assertThat(new ThrottleRate(planned, now).adaptTo(felt).current()).isEqualTo(then);
     }
 
     @Test
     void theNextCopyKeepsWhatWasLoweredAndForgetsWhatWasRaised() {
-        assertThat(new ThrottleRate(1600, 400).forNextCopy().now()).isEqualTo(400);
-        assertThat(new ThrottleRate(1600, 3000).forNextCopy().now()).isEqualTo(1600);
+        assertThat(new ThrottleRate(1600, 400).forNextCopy().current()).isEqualTo(400);
+        assertThat(new ThrottleRate(1600, 3000).forNextCopy().current()).isEqualTo(1600);
     }
 
     @Test
@@ -54,16 +54,16 @@ class ThrottleRateTest {
         long planned = 16L + random.nextInt(1_000_000_000);
         ThrottleRate rate = new ThrottleRate(planned, planned);
         for (int beat = 0; beat < 100; beat++) {
-            ThrottleRate next = rate.after(List.of(Felt.values()).get(random.nextInt(3)));
-            assertThat(next.now()).isBetween(planned / 16, planned * 2);
-            assertThat(next.now() == rate.now() || Math.abs(next.now() - rate.now()) * 10 >= rate.now())
+            ThrottleRate next = rate.adaptTo(List.of(CopyCondition.values()).get(random.nextInt(3)));
+            assertThat(next.current()).isBetween(planned / 16, planned * 2);
+            assertThat(next.current() == rate.current() || Math.abs(next.current() - rate.current()) * 10 >= rate.current())
                     .as("%s after %s is worth it", next, rate)
                     .isTrue();
             rate = next;
         }
         for (int beat = 0; beat < 20; beat++) {
-            rate = rate.forNextCopy().after(Felt.ALL_IS_WELL);
+            rate = rate.forNextCopy().adaptTo(CopyCondition.ALL_IS_WELL);
         }
-        assertThat(rate.now()).isBetween(planned * 9 / 10, planned);
+        assertThat(rate.current()).isBetween(planned * 9 / 10, planned);
     }
 }

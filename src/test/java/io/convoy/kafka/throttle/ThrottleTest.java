@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 class ThrottleTest {
 
     private static final RunId RUN = new RunId(new UUID(1, 2));
-    private static final ThrottleSetting ORDERS = ThrottleSetting.ofTopic("orders", ThrottleSetting.SENDING);
-    private static final ThrottleSetting ORDERS_IN = ThrottleSetting.ofTopic("orders", ThrottleSetting.RECEIVING);
-    private static final ThrottleSetting ONE = ThrottleSetting.ofBroker(new BrokerId(1), ThrottleSetting.SENDING_RATE);
+    private static final ThrottleSetting ORDERS = ThrottleSetting.ofTopic("orders", ThrottleSetting.LEADER_REPLICAS);
+    private static final ThrottleSetting ORDERS_IN = ThrottleSetting.ofTopic("orders", ThrottleSetting.FOLLOWER_REPLICAS);
+    private static final ThrottleSetting ONE = ThrottleSetting.ofBroker(new BrokerId(1), ThrottleSetting.LEADER_RATE);
     private static final ThrottleSetting FOUR =
-            ThrottleSetting.ofBroker(new BrokerId(4), ThrottleSetting.RECEIVING_RATE);
+            ThrottleSetting.ofBroker(new BrokerId(4), ThrottleSetting.FOLLOWER_RATE);
     private static final ThrottleLists LISTS = new ThrottleLists(
             Map.of("orders", List.of("0:1", "1:1")), Map.of("orders", List.of("0:4")), Set.of(ONE, FOUR));
 
@@ -38,24 +38,24 @@ class ThrottleTest {
         ThrottleSettings owners = seen(Map.of(ORDERS, "1:1,9:9", ONE, "7000"));
 
         Throttle throttle = Throttle.of(RUN, 500, LISTS, owners);
-        ThrottleSettings laid = throttle.with(owners);
+        ThrottleSettings laid = throttle.applyTo(owners);
 
         assertThat(throttle.entries()).isEqualTo(Map.of(ORDERS, List.of("0:1"), ORDERS_IN, List.of("0:4")));
-        assertThat(laid.value(ORDERS)).hasValue("1:1,9:9,0:1");
-        assertThat(laid.value(ORDERS_IN)).hasValue("0:4");
-        assertThat(laid.value(ONE)).hasValue("500");
-        assertThat(laid.value(FOUR)).hasValue("500");
-        assertThat(throttle.without(laid)).isEqualTo(owners);
+        assertThat(laid.valueOf(ORDERS)).hasValue("1:1,9:9,0:1");
+        assertThat(laid.valueOf(ORDERS_IN)).hasValue("0:4");
+        assertThat(laid.valueOf(ONE)).hasValue("500");
+        assertThat(laid.valueOf(FOUR)).hasValue("500");
+        assertThat(throttle.subtractFrom(laid)).isEqualTo(owners);
     }
 
     @Test
     void whatSomebodyAddsMeanwhileStays() {
         Throttle throttle = Throttle.of(RUN, 500, LISTS, seen(Map.of()));
 
-        ThrottleSettings after = throttle.without(seen(Map.of(ORDERS, "0:1,5:5,1:1", ORDERS_IN, "0:4")));
+        ThrottleSettings after = throttle.subtractFrom(seen(Map.of(ORDERS, "0:1,5:5,1:1", ORDERS_IN, "0:4")));
 
-        assertThat(after.value(ORDERS)).hasValue("5:5");
-        assertThat(after.value(ORDERS_IN)).isEmpty();
+        assertThat(after.valueOf(ORDERS)).hasValue("5:5");
+        assertThat(after.valueOf(ORDERS_IN)).isEmpty();
     }
 
     @Test
@@ -63,7 +63,7 @@ class ThrottleTest {
         Throttle throttle = Throttle.of(RUN, 500, LISTS, seen(Map.of(ORDERS, "*", ORDERS_IN, "*")));
 
         assertThat(throttle.entries()).isEmpty();
-        assertThat(throttle.before().keySet()).containsExactlyInAnyOrder(ONE, FOUR);
+        assertThat(throttle.originalRates().keySet()).containsExactlyInAnyOrder(ONE, FOUR);
     }
 
     @Test
@@ -73,8 +73,8 @@ class ThrottleTest {
 
         Throttle throttle = Throttle.of(RUN, 500, LISTS, seen);
 
-        assertThat(throttle.before()).isEqualTo(Map.of(ONE, Optional.of("7000")));
-        assertThat(seen.changesTo(throttle.with(seen))).doesNotContainKey(FOUR);
+        assertThat(throttle.originalRates()).isEqualTo(Map.of(ONE, Optional.of("7000")));
+        assertThat(seen.changesTo(throttle.applyTo(seen))).doesNotContainKey(FOUR);
     }
 
     @Test
@@ -87,10 +87,10 @@ class ThrottleTest {
     void itIsForThePartitionsThatItLists() {
         Throttle throttle = Throttle.of(RUN, 500, LISTS, seen(Map.of()));
 
-        assertThat(throttle.isFor(copied("orders", 1, 4))).isTrue();
-        assertThat(throttle.isFor(copied("orders", 11, 4))).isFalse();
-        assertThat(throttle.isFor(copied("clicks", 1, 4))).isFalse();
-        assertThat(throttle.isFor(healthy("orders", 1, "1GiB", 1, 4))).isFalse();
+        assertThat(throttle.appliesTo(copied("orders", 1, 4))).isTrue();
+        assertThat(throttle.appliesTo(copied("orders", 11, 4))).isFalse();
+        assertThat(throttle.appliesTo(copied("clicks", 1, 4))).isFalse();
+        assertThat(throttle.appliesTo(healthy("orders", 1, "1GiB", 1, 4))).isFalse();
     }
 
     private static PartitionState copied(String topic, int partition, int to) {
@@ -102,8 +102,8 @@ class ThrottleTest {
     void itsTextReadsBackAsItself() {
         Throttle throttle = Throttle.of(RUN, 500, LISTS, seen(Map.of(ONE, "7000")));
 
-        assertThat(ThrottleText.parse(RUN, 500, ThrottleText.of(throttle))).isEqualTo(throttle);
-        assertThat(ThrottleText.of(throttle)).contains("BROKER 1 " + ThrottleSetting.SENDING_RATE + " 7000\n");
+        assertThat(ThrottleText.parse(RUN, 500, ThrottleText.format(throttle))).isEqualTo(throttle);
+        assertThat(ThrottleText.format(throttle)).contains("BROKER 1 " + ThrottleSetting.LEADER_RATE + " 7000\n");
     }
 
     /** Convoy is killed after any part of any change, batch after batch: what is on record always leads back. */
@@ -115,24 +115,24 @@ class ThrottleTest {
         Optional<Throttle> onRecord = Optional.empty();
         for (int batch = 0; batch < 4; batch++) {
             ThrottleSettings now = seen;
-            ThrottleSettings others = onRecord.map(held -> held.without(now)).orElse(now);
+            ThrottleSettings others = onRecord.map(held -> held.subtractFrom(now)).orElse(now);
             Throttle next = Throttle.of(RUN, 1 + random.nextInt(1_000), lists(random), others);
-            Throttle intent = onRecord.map(next::and).orElse(next);
-            Map<ThrottleSetting, Optional<String>> changes = seen.changesTo(next.with(others));
+            Throttle intent = onRecord.map(next::merge).orElse(next);
+            Map<ThrottleSetting, Optional<String>> changes = seen.changesTo(next.applyTo(others));
             boolean killed = random.nextBoolean();
             seen = applied(seen, killed ? some(random, changes) : changes);
             onRecord = Optional.of(killed ? intent : next);
             if (!killed) {
-                assertThat(seen.changesTo(next.with(next.without(seen))))
+                assertThat(seen.changesTo(next.applyTo(next.subtractFrom(seen))))
                         .as("calling twice")
                         .isEmpty();
             }
         }
 
-        ThrottleSettings lifted = onRecord.orElseThrow().without(seen);
+        ThrottleSettings lifted = onRecord.orElseThrow().subtractFrom(seen);
 
         assertThat(lifted.changesTo(owners)).isEmpty();
-        assertThat(lifted.changesTo(onRecord.get().without(lifted)))
+        assertThat(lifted.changesTo(onRecord.get().subtractFrom(lifted)))
                 .as("lifting twice")
                 .isEmpty();
     }
@@ -146,15 +146,15 @@ class ThrottleTest {
 
     private static ThrottleSettings owners(Random random) {
         Map<ThrottleSetting, Optional<String>> values = new TreeMap<>();
-        for (String key : List.of(ThrottleSetting.SENDING, ThrottleSetting.RECEIVING)) {
+        for (String key : List.of(ThrottleSetting.LEADER_REPLICAS, ThrottleSetting.FOLLOWER_REPLICAS)) {
             for (String topic : List.of("a", "b")) {
                 Optional<String> list =
-                        random.nextInt(8) == 0 ? Optional.of("*") : ThrottleSettings.list(entries(random));
+                        random.nextInt(8) == 0 ? Optional.of("*") : ThrottleSettings.joinEntries(entries(random));
                 values.put(ThrottleSetting.ofTopic(topic, key), list);
             }
         }
         for (int broker = 1; broker <= 3; broker++) {
-            for (String key : List.of(ThrottleSetting.SENDING_RATE, ThrottleSetting.RECEIVING_RATE)) {
+            for (String key : List.of(ThrottleSetting.LEADER_RATE, ThrottleSetting.FOLLOWER_RATE)) {
                 values.put(
                         ThrottleSetting.ofBroker(new BrokerId(broker), key),
                         random.nextInt(3) == 0 ? Optional.of("" + random.nextInt(99)) : Optional.empty());
@@ -166,7 +166,7 @@ class ThrottleTest {
     private static ThrottleLists lists(Random random) {
         ThrottleSetting rate = ThrottleSetting.ofBroker(
                 new BrokerId(1 + random.nextInt(3)),
-                random.nextBoolean() ? ThrottleSetting.SENDING_RATE : ThrottleSetting.RECEIVING_RATE);
+                random.nextBoolean() ? ThrottleSetting.LEADER_RATE : ThrottleSetting.FOLLOWER_RATE);
         return new ThrottleLists(
                 Map.of("a", entries(random)), Map.of("a", entries(random), "b", entries(random)), Set.of(rate));
     }

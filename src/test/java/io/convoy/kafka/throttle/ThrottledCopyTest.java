@@ -24,7 +24,7 @@ class ThrottledCopyTest {
     private static final Throttle THROTTLE = new Throttle(
             new RunId(new UUID(1, 2)),
             1_000_000,
-            Map.of(ThrottleSetting.ofTopic("orders", ThrottleSetting.RECEIVING), List.of("0:4")),
+            Map.of(ThrottleSetting.ofTopic("orders", ThrottleSetting.FOLLOWER_REPLICAS), List.of("0:4")),
             Map.of());
     private static final PartitionState OTHER = healthy("other", 0, "1GiB", 1, 2);
 
@@ -33,22 +33,22 @@ class ThrottledCopyTest {
         ThrottledCopy copy = copy(4, copied("orders", 0), copied("orders", 1), OTHER);
 
         assertThat(copy.partitions()).extracting(PartitionState::id).containsExactly(new PartitionId("orders", 0));
-        assertThat(copy.lists().followers()).isEqualTo(Map.of("orders", List.of("0:4")));
-        assertThat(copy.lists().leaders()).isEqualTo(Map.of("orders", List.of("0:1")));
-        assertThat(copy(4, healthy("orders", 0, "1GiB", 4, 1, 2)).isOver()).isTrue();
+        assertThat(copy.toLists().followers()).isEqualTo(Map.of("orders", List.of("0:4")));
+        assertThat(copy.toLists().leaders()).isEqualTo(Map.of("orders", List.of("0:1")));
+        assertThat(copy(4, healthy("orders", 0, "1GiB", 4, 1, 2)).isFinished()).isTrue();
     }
 
     @Test
     void aReplicaThatLagsCountsWhereNobodyMovesItAndItsBrokerIsAlive() {
         PartitionState lagging = new PartitionState(
                 OTHER.id(),
-                Replicas.atRest(ids(1, 3), Optional.of(new BrokerId(1)), Set.of(new BrokerId(1))),
+                Replicas.withoutReassignment(ids(1, 3), Optional.of(new BrokerId(1)), Set.of(new BrokerId(1))),
                 OTHER.size(),
                 1);
 
-        assertThat(copy(4, copied("orders", 0), OTHER).othersLag()).isFalse();
-        assertThat(copy(4, copied("orders", 0), lagging).othersLag()).isTrue();
-        assertThat(copy(2, copied("orders", 0), lagging).othersLag()).isFalse();
+        assertThat(copy(4, copied("orders", 0), OTHER).hasOtherLaggingReplicas()).isFalse();
+        assertThat(copy(4, copied("orders", 0), lagging).hasOtherLaggingReplicas()).isTrue();
+        assertThat(copy(2, copied("orders", 0), lagging).hasOtherLaggingReplicas()).isFalse();
     }
 
     private static ThrottledCopy copy(int alive, PartitionState... partitions) {

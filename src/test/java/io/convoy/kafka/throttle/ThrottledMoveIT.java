@@ -61,8 +61,8 @@ class ThrottledMoveIT {
     private static final MovePartitions THERE = new MovePartitions(OLD, FRESH, true, 1, Optional.of(RATE));
     private static final MovePartitions BACK = new MovePartitions(FRESH, OLD, true, 1, Optional.of(RATE));
 
-    private static final ThrottleSetting SENDING = ThrottleSetting.ofTopic("load-1", ThrottleSetting.SENDING);
-    private static final ThrottleSetting RECEIVING = ThrottleSetting.ofTopic("load-1", ThrottleSetting.RECEIVING);
+    private static final ThrottleSetting SENDING = ThrottleSetting.ofTopic("load-1", ThrottleSetting.LEADER_REPLICAS);
+    private static final ThrottleSetting RECEIVING = ThrottleSetting.ofTopic("load-1", ThrottleSetting.FOLLOWER_REPLICAS);
 
     /** What the cluster's owner has set, which is nobody else's business. */
     private static final Map<ThrottleSetting, Optional<String>> OWNERS = Map.of(
@@ -95,7 +95,7 @@ class ThrottledMoveIT {
         // After all topics are there: Kafka would place some of their replicas on the new brokers.
         start(DESTINATION);
         rig = new KafkaRig(SOURCE, DESTINATION);
-        live().through(ThrottleConfigs::new).write(OWNERS);
+        live().withAdmin(ThrottleConfigAdmin::new).writeSettings(OWNERS);
     }
 
     private static LabCluster start(KafkaLayout layout) {
@@ -123,19 +123,19 @@ class ThrottledMoveIT {
     @Test
     @Order(0)
     void whatClientsWriteIsSeenFromOffsetsAndSizes() {
-        Traffic traffic = live().traffic(rig.look(), Instant.now());
+        Traffic traffic = live().readTraffic(rig.look(), Instant.now());
 
-        long loaded = traffic.written().getOrDefault(new PartitionId("load-1", 0), 0L);
+        long loaded = traffic.writeRates().getOrDefault(new PartitionId("load-1", 0), 0L);
         assertThat(loaded).isBetween(30_000L, 54_000L);
-        assertThat(traffic.outrunning(RATE)).isEmpty();
-        assertThat(traffic.outrunning(loaded)).contains(new PartitionId("load-1", 0));
+        assertThat(traffic.findPartitionsFasterThan(RATE)).isEmpty();
+        assertThat(traffic.findPartitionsFasterThan(loaded)).contains(new PartitionId("load-1", 0));
     }
 
     @Test
     @Order(0)
     void theGroupsThatReadAPartitionAreCounted() {
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        live().traffic(rig.look(), Instant.now()).readers())
+                        live().readTraffic(rig.look(), Instant.now()).groupCounts())
                 .containsEntry(new PartitionId(KafkaWitness.TOPIC, 0), 1)
                 .doesNotContainKey(new PartitionId("load-1", 0)));
     }
@@ -171,7 +171,7 @@ class ThrottledMoveIT {
         Outcome outcome = rig.until(rig.mover(), THERE, Outcome.Waiting.class::isInstance);
 
         assertThat(detail(outcome)).contains("throttled to 1MiB a second and broker");
-        assertThat(rig.throttles().on(rig.cluster().name()))
+        assertThat(rig.throttles().findThrottle(rig.cluster().name()))
                 .hasValueSatisfying(held -> assertThat(held.run()).isEqualTo(StepDriver.RUN));
         rig.settleThrottle(Optional.of(new RunState.Running(0)));
         rig.settleThrottle(Optional.of(new RunState.Running(0).paused("by the test")));
@@ -195,9 +195,9 @@ class ThrottledMoveIT {
         });
 
         assertThat(detail(outcome)).contains("pairs-").contains("waits");
-        assertThat(rig.throttles().on(rig.cluster().name()))
+        assertThat(rig.throttles().findThrottle(rig.cluster().name()))
                 .as("what could not be taken from the broker that is down")
-                .hasValueSatisfying(held -> assertThat(held.brokers()).containsExactly("" + lost))
+                .hasValueSatisfying(held -> assertThat(held.brokerIds()).containsExactly("" + lost))
                 .hasValueSatisfying(held -> assertThat(held.entries()).isEmpty());
         assertThat(assignment()).isEqualTo(before);
         assertThat(onlyArrived(before)).isLessThan(before.size());
@@ -213,7 +213,7 @@ class ThrottledMoveIT {
 
         assertThat(((Outcome.Done) end).evidence()).contains("Read back: no throttle of this move is left");
         assertThat(standing()).isEqualTo(OWNERS);
-        assertThat(rig.throttles().throttled()).isEmpty();
+        assertThat(rig.throttles().listThrottledClusters()).isEmpty();
         assertThat(onlyArrived(assignment())).isEqualTo(assignment().size());
     }
 
@@ -227,7 +227,7 @@ class ThrottledMoveIT {
         // As the monitor does: what is read back too early from a broker that lags behind is looked at again.
         await().atMost(Duration.ofMinutes(3)).until(() -> {
             rig.settleThrottle(Optional.empty());
-            return rig.throttles().throttled().isEmpty();
+            return rig.throttles().listThrottledClusters().isEmpty();
         });
 
         assertThat(standing()).isEqualTo(OWNERS);
@@ -240,11 +240,11 @@ class ThrottledMoveIT {
     }
 
     private static LiveCluster live() {
-        return rig.links().to(rig.cluster());
+        return rig.links().getCluster(rig.cluster());
     }
 
     private static ThrottleSetting sendingRate(int broker) {
-        return ThrottleSetting.ofBroker(new BrokerId(broker), ThrottleSetting.SENDING_RATE);
+        return ThrottleSetting.ofBroker(new BrokerId(broker), ThrottleSetting.LEADER_RATE);
     }
 
     /** The old broker that leads what is being copied. */
@@ -296,9 +296,9 @@ class ThrottledMoveIT {
 
     /** Bytes that the copy lacks. */
     private static long lag() {
-        Throttle held = rig.throttles().on(rig.cluster().name()).orElseThrow();
-        return live().through(CopyLook::new)
-                .lag(ThrottledCopy.of(held, rig.look()))
+        Throttle held = rig.throttles().findThrottle(rig.cluster().name()).orElseThrow();
+        return live().withAdmin(ReplicaLagReader::new)
+                .readLagBytes(ThrottledCopy.of(held, rig.look()))
                 .orElseThrow();
     }
 
@@ -325,9 +325,9 @@ class ThrottledMoveIT {
     }
 
     private static Optional<String> set(ThrottleSetting setting) {
-        return live().through(ThrottleConfigs::new)
-                .read(List.of(setting), rig.look())
-                .value(setting);
+        return live().withAdmin(ThrottleConfigAdmin::new)
+                .readSettings(List.of(setting), rig.look())
+                .valueOf(setting);
     }
 
     /** Everything that throttles replication anywhere in the cluster. */
@@ -335,15 +335,15 @@ class ThrottledMoveIT {
         KafkaView view = rig.look();
         Collection<ThrottleSetting> all = new TreeSet<>();
         view.brokers().forEach(broker -> {
-            all.add(ThrottleSetting.ofBroker(broker.id(), ThrottleSetting.SENDING_RATE));
-            all.add(ThrottleSetting.ofBroker(broker.id(), ThrottleSetting.RECEIVING_RATE));
+            all.add(ThrottleSetting.ofBroker(broker.id(), ThrottleSetting.LEADER_RATE));
+            all.add(ThrottleSetting.ofBroker(broker.id(), ThrottleSetting.FOLLOWER_RATE));
         });
         view.partitions().forEach(partition -> {
-            all.add(ThrottleSetting.ofTopic(partition.id().topic(), ThrottleSetting.SENDING));
-            all.add(ThrottleSetting.ofTopic(partition.id().topic(), ThrottleSetting.RECEIVING));
+            all.add(ThrottleSetting.ofTopic(partition.id().topic(), ThrottleSetting.LEADER_REPLICAS));
+            all.add(ThrottleSetting.ofTopic(partition.id().topic(), ThrottleSetting.FOLLOWER_REPLICAS));
         });
         Map<ThrottleSetting, Optional<String>> standing = new TreeMap<>(
-                live().through(ThrottleConfigs::new).read(all, view).values());
+                live().withAdmin(ThrottleConfigAdmin::new).readSettings(all, view).values());
         standing.values().removeIf(Optional::isEmpty);
         return standing;
     }

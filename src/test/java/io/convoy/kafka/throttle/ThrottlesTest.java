@@ -29,10 +29,10 @@ class ThrottlesTest {
     private static final Throttle THROTTLE = new Throttle(
             new RunId(new UUID(3, 4)),
             1_000_000,
-            Map.of(ThrottleSetting.ofTopic("orders", ThrottleSetting.SENDING), List.of("0:1", "1:2")),
+            Map.of(ThrottleSetting.ofTopic("orders", ThrottleSetting.LEADER_REPLICAS), List.of("0:1", "1:2")),
             Map.of(
-                    ThrottleSetting.ofBroker(new BrokerId(1), ThrottleSetting.SENDING_RATE), Optional.of("7000"),
-                    ThrottleSetting.ofBroker(new BrokerId(2), ThrottleSetting.SENDING_RATE), Optional.empty()));
+                    ThrottleSetting.ofBroker(new BrokerId(1), ThrottleSetting.LEADER_RATE), Optional.of("7000"),
+                    ThrottleSetting.ofBroker(new BrokerId(2), ThrottleSetting.LEADER_RATE), Optional.empty()));
 
     @Inject
     ThrottleStore store;
@@ -55,37 +55,37 @@ class ThrottlesTest {
         outlivesFailure(new RememberedThrottles());
     }
 
-    private static void keepsAndForgets(Throttles throttles) {
-        throttles.keep(CLUSTER, THROTTLE);
-        assertThat(throttles.on(CLUSTER)).hasValue(THROTTLE);
-        assertThat(throttles.throttled()).contains(CLUSTER);
+    private static void keepsAndForgets(ThrottleLedger throttles) {
+        throttles.save(CLUSTER, THROTTLE);
+        assertThat(throttles.findThrottle(CLUSTER)).hasValue(THROTTLE);
+        assertThat(throttles.listThrottledClusters()).contains(CLUSTER);
 
-        Throttle other = new Throttle(new RunId(new UUID(5, 6)), 2, Map.of(), THROTTLE.before());
-        throttles.keep(CLUSTER, other);
-        assertThat(throttles.on(CLUSTER)).hasValue(other);
+        Throttle other = new Throttle(new RunId(new UUID(5, 6)), 2, Map.of(), THROTTLE.originalRates());
+        throttles.save(CLUSTER, other);
+        assertThat(throttles.findThrottle(CLUSTER)).hasValue(other);
 
-        throttles.forget(CLUSTER);
-        throttles.forget(CLUSTER);
-        assertThat(throttles.on(CLUSTER)).isEmpty();
-        assertThat(throttles.throttled()).doesNotContain(CLUSTER);
+        throttles.deleteThrottle(CLUSTER);
+        throttles.deleteThrottle(CLUSTER);
+        assertThat(throttles.findThrottle(CLUSTER)).isEmpty();
+        assertThat(throttles.listThrottledClusters()).doesNotContain(CLUSTER);
     }
 
-    private static void isAlone(Throttles throttles) {
-        Optional<Optional<String>> inner = throttles.alone(
-                CLUSTER, () -> CompletableFuture.supplyAsync(() -> throttles.alone(CLUSTER, () -> "two"))
+    private static void isAlone(ThrottleLedger throttles) {
+        Optional<Optional<String>> inner = throttles.tryWithLock(
+                CLUSTER, () -> CompletableFuture.supplyAsync(() -> throttles.tryWithLock(CLUSTER, () -> "two"))
                         .get());
 
         assertThat(inner).hasValue(Optional.empty());
-        assertThat(throttles.alone(CLUSTER, () -> "afterwards")).hasValue("afterwards");
+        assertThat(throttles.tryWithLock(CLUSTER, () -> "afterwards")).hasValue("afterwards");
     }
 
-    private static void outlivesFailure(Throttles throttles) {
-        assertThatThrownBy(() -> throttles.alone(CLUSTER, () -> {
-                    throttles.keep(CLUSTER, THROTTLE);
+    private static void outlivesFailure(ThrottleLedger throttles) {
+        assertThatThrownBy(() -> throttles.tryWithLock(CLUSTER, () -> {
+                    throttles.save(CLUSTER, THROTTLE);
                     throw new UnreachableKafkaException("killed in the middle");
                 }))
                 .hasStackTraceContaining("killed in the middle");
-        assertThat(throttles.on(CLUSTER)).hasValue(THROTTLE);
-        throttles.forget(CLUSTER);
+        assertThat(throttles.findThrottle(CLUSTER)).hasValue(THROTTLE);
+        throttles.deleteThrottle(CLUSTER);
     }
 }

@@ -90,7 +90,7 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
                 .anyMatch(row -> row.subList(0, 2).equals(List.of("paid", "7")));
     }
 
-    void retireMirroredSourceAfterLateWrites(MirrorKeeper keeper) throws Exception {
+    void retireMirroredSourceAfterLateWrites(MirrorMakerReconciler keeper) throws Exception {
         GuardProbe guard = probe(new MirroredSourceGuard(rig.links(), LAB, keeper));
         guard.awaitConsent(RETIRE, Direction.FORWARD);
         writeLate();
@@ -106,14 +106,14 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
     void waiveGroupThatNeverReturns(ReadThere planned) {
         ReadThere step = new ReadThere(
                 planned.source(), planned.destination(), "", List.of(PairWitness.GROUP, "console-consumer-1"));
-        assertWaivable(new ReadThereHandler(rig.links()), step, "console-consumer-1");
+        assertWaivable(new AwaitTargetConsumersHandler(rig.links()), step, "console-consumer-1");
     }
 
     /**
      * Checks that a group without translated offsets can be waived. A prefix under which nothing is copied stands in
      * for offsets that MirrorMaker never translates.
      */
-    void waiveGroupWithoutTranslation(MirrorKeeper keeper) {
+    void waiveGroupWithoutTranslation(MirrorMakerReconciler keeper) {
         TranslateGroups step = new TranslateGroups("dc_from", "dc_to", "never-copied.", Duration.ZERO);
         TranslateGroupsHandler handler = new TranslateGroupsHandler(rig.links(), keeper);
         StepDriver driver = newDriver();

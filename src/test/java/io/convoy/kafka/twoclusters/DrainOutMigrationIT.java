@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
-import io.convoy.kafka.brokers.FoundClusterHandler;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.brokers.AwaitNewClusterHandler;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.planning.DrainOutPlan;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.lab.kafkaclients.PairWitness;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.plan.model.ChangePlan;
@@ -64,10 +64,10 @@ class DrainOutMigrationIT {
         TestPair.createTopic("paid", 1, Map.of());
         sendInOneTransaction("paid", 5);
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
-        rig = new KafkaRig(SOURCE, DESTINATION, DrainOutPlan.STRATEGY)
+        rig = new KafkaRig(SOURCE, DESTINATION, DrainOutPlanBuilder.STRATEGY)
                 .withTargetSettings(TestPair.targetSettings(Map.of()));
-        TwoClusterMigration move = TwoClusterMigration.of(MovingNodes.of(rig.cluster()), source());
-        plan = DrainOutPlan.of("lab", move);
+        TwoClusterMigration move = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), source());
+        plan = DrainOutPlanBuilder.build("lab", move);
         steps = new LabSteps(plan, rig.cluster());
     }
 
@@ -91,14 +91,14 @@ class DrainOutMigrationIT {
     @Order(2)
     void aSecondClusterIsFoundedWithTheSameTopics() throws Exception {
         steps.provide("provision-dc_to");
-        rig.complete(new FoundClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
+        rig.complete(new AwaitNewClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
 
         rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
 
-        assertThat(destination().look().clusterId())
-                .isNotEqualTo(source().look().clusterId());
-        assertThat(destination().topics()).isEqualTo(source().topics());
-        assertThat(destination().topics())
+        assertThat(destination().readState().clusterId())
+                .isNotEqualTo(source().readState().clusterId());
+        assertThat(destination().listTopics()).isEqualTo(source().listTopics());
+        assertThat(destination().listTopics())
                 .filteredOn(topic -> topic.name().equals(PairWitness.TOPIC))
                 .singleElement()
                 .satisfies(topic -> assertThat(topic.settings())
@@ -112,7 +112,7 @@ class DrainOutMigrationIT {
         assertThat(scenarios().drainGuard().check("make-topics", RunState.Direction.BACK))
                 .isEmpty();
         rig.complete(new DropTopicsHandler(rig.links()), steps.undo("make-topics", DropTopics.class));
-        assertThat(destination().topics()).isEmpty();
+        assertThat(destination().listTopics()).isEmpty();
 
         rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
     }
@@ -215,12 +215,12 @@ class DrainOutMigrationIT {
         return new DeletionScenarios(rig, plan);
     }
 
-    private static ClusterEndpointAdmin source() {
-        return rig.links().side(rig.cluster(), FROM);
+    private static TopicAndGroupAdmin source() {
+        return rig.links().getTopicAdminForSide(rig.cluster(), FROM);
     }
 
-    private static ClusterEndpointAdmin destination() {
-        return rig.links().side(rig.cluster(), TO);
+    private static TopicAndGroupAdmin destination() {
+        return rig.links().getTopicAdminForSide(rig.cluster(), TO);
     }
 
     private static byte[] bytes(String text) {

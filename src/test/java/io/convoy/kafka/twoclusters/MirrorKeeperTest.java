@@ -8,7 +8,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.MirrorFailure;
-import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.provision.NodeOrder;
@@ -30,7 +30,7 @@ class MirrorKeeperTest {
     @Test
     void itIsStartedAgainAsThePlanStartedIt() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
-        ProvisionNodes planned = MirrorMakerPlan.of("fleet", TwoClustersTest.move()).steps().stream()
+        ProvisionNodes planned = MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move()).steps().stream()
                 .map(PlannedStep::apply)
                 .filter(ProvisionNodes.class::isInstance)
                 .map(ProvisionNodes.class::cast)
@@ -38,7 +38,7 @@ class MirrorKeeperTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(keeper(recorder, Optional.empty()).tend(cluster, NOW)).isEmpty();
+        assertThat(keeper(recorder, Optional.empty()).reconcile(cluster, NOW)).isEmpty();
 
         assertThat(recorder.orders).singleElement().satisfies(order -> {
             assertThat(order.node()).isEqualTo(planned.nodes().get(0).name());
@@ -64,15 +64,15 @@ class MirrorKeeperTest {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
         MirrorFailure failure =
                 new MirrorFailure("MirrorSourceConnector-0", "", "RecordTooLargeException: too large", NOW);
-        MirrorKeeper keeper = keeper(recorder, Optional.of(failure));
+        MirrorMakerReconciler keeper = keeper(recorder, Optional.of(failure));
 
-        assertThat(keeper.tend(cluster, NOW).map(MirrorKeeper.Trouble::detail))
+        assertThat(keeper.reconcile(cluster, NOW).map(MirrorMakerReconciler.MirrorProblem::detail))
                 .contains("MirrorMaker's MirrorSourceConnector-0 has failed: RecordTooLargeException: too large."
                         + " Convoy restarts MirrorMaker every 2 min until it works");
-        keeper.tend(cluster, NOW.plusSeconds(119));
+        keeper.reconcile(cluster, NOW.plusSeconds(119));
         assertThat(recorder.stopped).hasSize(1);
 
-        keeper.tend(cluster, NOW.plusSeconds(120));
+        keeper.reconcile(cluster, NOW.plusSeconds(120));
         assertThat(recorder.stopped).hasSize(2);
     }
 
@@ -80,24 +80,24 @@ class MirrorKeeperTest {
     void oneThatTakesLongToStartIsNotRestartedForWhatItSaidBefore() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
         MirrorFailure old = new MirrorFailure("MirrorSourceConnector-0", "", "out of memory", NOW.minusSeconds(60));
-        MirrorKeeper keeper = keeper(recorder, Optional.of(old));
+        MirrorMakerReconciler keeper = keeper(recorder, Optional.of(old));
 
-        keeper.tend(cluster, NOW);
-        keeper.tend(cluster, NOW.plusSeconds(599));
+        keeper.reconcile(cluster, NOW);
+        keeper.reconcile(cluster, NOW.plusSeconds(599));
         assertThat(recorder.stopped).hasSize(1);
 
-        keeper.tend(cluster, NOW.plusSeconds(600));
+        keeper.reconcile(cluster, NOW.plusSeconds(600));
         assertThat(recorder.stopped).hasSize(2);
     }
 
     @Test
     void ofSeveralWorkersOnlyTheOneThatHasFailedIsRestarted() {
         Cluster shared = KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3);
-        String second = MirrorKeeper.mirror(shared).workers().get(1).address().orElseThrow();
+        String second = MirrorMakerReconciler.mirrorSettingsOf(shared).workers().get(1).address().orElseThrow();
         Recorder recorder = new Recorder(new ProvisionState.Present(second));
 
         keeper(recorder, Optional.of(new MirrorFailure("task", second + ":8083/a->b", "out of memory", NOW)))
-                .tend(shared, NOW);
+                .reconcile(shared, NOW);
 
         assertThat(recorder.orders).hasSize(3);
         assertThat(recorder.stopped).extracting(NodeOrder::node).containsExactly("dc_new-mirror-2");
@@ -107,7 +107,7 @@ class MirrorKeeperTest {
     void eachWorkerListensOnItsOwnAddressOnly() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
 
-        keeper(recorder, Optional.empty()).tend(KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3), NOW);
+        keeper(recorder, Optional.empty()).reconcile(KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3), NOW);
 
         assertThat(recorder.orders).hasSize(3).allSatisfy(order -> assertThat(order.settings())
                 .containsEntry("listeners", "http://" + order.address().orElseThrow() + ":8083"));
@@ -118,9 +118,9 @@ class MirrorKeeperTest {
         Recorder manual = new Recorder(new ProvisionState.ActionRequired("Start dc_new-mirror", false));
 
         Outcome outcome = keeper(manual, Optional.empty())
-                .tend(cluster, NOW)
+                .reconcile(cluster, NOW)
                 .orElseThrow()
-                .outcome(Progress.unmeasured("copying"), Duration.ofSeconds(1));
+                .toOutcome(Progress.unmeasured("copying"), Duration.ofSeconds(1));
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
                         needs.request().instructions())
@@ -129,13 +129,13 @@ class MirrorKeeperTest {
 
     private String tend(ProvisionState state) {
         return keeper(new Recorder(state), Optional.empty())
-                .tend(cluster, NOW)
+                .reconcile(cluster, NOW)
                 .orElseThrow()
                 .detail();
     }
 
-    private static MirrorKeeper keeper(Recorder recorder, Optional<MirrorFailure> failure) {
-        return new MirrorKeeper(any -> recorder, any -> failure, Duration.ofMinutes(2));
+    private static MirrorMakerReconciler keeper(Recorder recorder, Optional<MirrorFailure> failure) {
+        return new MirrorMakerReconciler(any -> recorder, any -> failure, Duration.ofMinutes(2));
     }
 
     private record Recorder(ProvisionState state, List<NodeOrder> orders, List<NodeOrder> stopped)

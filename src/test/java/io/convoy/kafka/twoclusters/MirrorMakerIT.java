@@ -7,16 +7,16 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.kafka.brokers.FoundClusterHandler;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.brokers.AwaitNewClusterHandler;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.MirrorFailure;
 import io.convoy.kafka.client.MirrorOffsets;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.LogSpan;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.planning.SecuredListeners;
 import io.convoy.lab.kafkaclients.PairWitness;
 import io.convoy.lab.nodes.KafkaLayout;
@@ -102,13 +102,13 @@ class MirrorMakerIT {
             DeletionScenarios.send(topic);
         }
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
-        rig = new KafkaRig(SOURCE, DESTINATION, MirrorMakerPlan.STRATEGY)
+        rig = new KafkaRig(SOURCE, DESTINATION, MirrorMakerPlanBuilder.STRATEGY)
                 .reachedBy(TestPair.LISTENERS.scram(SecuredListeners.LOGIN), Optional.of(everybody()))
                 .withMirrorWorkers(2)
                 .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
-        side(FROM).configure(TIMESTAMP_SETTINGS);
-        TwoClusterMigration move = TwoClusterMigration.of(MovingNodes.of(rig.cluster()), side(FROM));
-        plan = MirrorMakerPlan.of("lab", move);
+        side(FROM).configureTopics(TIMESTAMP_SETTINGS);
+        TwoClusterMigration move = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), side(FROM));
+        plan = MirrorMakerPlanBuilder.build("lab", move);
         steps = new LabSteps(plan, rig.cluster());
     }
 
@@ -124,7 +124,7 @@ class MirrorMakerIT {
     void aMirrorMakerIsStartedBesideASecondCluster() {
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         steps.provide("provision-dc_to");
-        rig.complete(new FoundClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
+        rig.complete(new AwaitNewClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
         rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
 
         assertThat(PlanSerializer.toYaml(plan))
@@ -148,9 +148,9 @@ class MirrorMakerIT {
         AclBinding rule = new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "paid", PatternType.LITERAL),
                 new AccessControlEntry("User:shop", "*", AclOperation.READ, AclPermissionType.ALLOW));
-        side(FROM).access().addAcls(List.of(rule));
+        side(FROM).accessAdmin().addAcls(List.of(rule));
         side(FROM)
-                .access()
+                .accessAdmin()
                 .setQuotas(Map.of(new ClientQuotaEntity(Map.of("user", "shop")), Map.of("consumer_byte_rate", 1e6)));
         CopyAccess step = steps.apply("copy-access", CopyAccess.class);
         CopyAccessHandler handler = new CopyAccessHandler(rig.links());
@@ -162,7 +162,7 @@ class MirrorMakerIT {
 
         assertThat(rig.complete(handler, step))
                 .containsExactly("dc_to has everything of dc_from: 1 ACL, 1 quota and 1 SCRAM user");
-        assertThat(side(TO).access().rules()).isEqualTo(side(FROM).access().rules());
+        assertThat(side(TO).accessAdmin().readRules()).isEqualTo(side(FROM).accessAdmin().readRules());
     }
 
     @Test
@@ -170,7 +170,7 @@ class MirrorMakerIT {
     void aWorkerThatDiesIsStoodInForAndStartedAgain() {
         TranslateGroups step = steps.apply("follow-groups", TranslateGroups.class);
         node().kill();
-        Map<PartitionId, LogSpan> written = side(FROM).logs();
+        Map<PartitionId, LogSpan> written = side(FROM).readLogSpans();
         await("the other worker takes over")
                 .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
@@ -217,7 +217,7 @@ class MirrorMakerIT {
                 .sum();
         assertThat(evidence).anyMatch(line -> line.startsWith("witness: continues in 3 partitions"));
         assertThat(evidence).anyMatch(line -> line.startsWith("connect-sink: continues in 1 partition"));
-        GroupState group = side(TO).reading().group("paid").orElseThrow();
+        GroupState group = side(TO).readConsumption().findGroup("paid").orElseThrow();
         assertThat(group.committed().get(new PartitionId("paid", 0)))
                 .as("not beyond the records that were handled, and not at the beginning")
                 .isBetween(1L, (long) HANDLED);
@@ -229,7 +229,7 @@ class MirrorMakerIT {
     void consumersGoOverAndAreSeenThere() {
         ReadThere step = steps.apply("read-there", ReadThere.class);
         assertThat(step.groups()).containsExactly(PairWitness.GROUP);
-        ReadThereHandler handler = new ReadThereHandler(rig.links());
+        AwaitTargetConsumersHandler handler = new AwaitTargetConsumersHandler(rig.links());
         assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
                         .toString())
                 .contains("witness (no live member)");
@@ -297,34 +297,34 @@ class MirrorMakerIT {
     }
 
     private static void sendRecordThatTheDestinationRefuses() throws Exception {
-        side(TO).configure(Map.of(LARGE, Map.of("max.message.bytes", "1000")));
+        side(TO).configureTopics(Map.of(LARGE, Map.of("max.message.bytes", "1000")));
         sendLarge();
     }
 
     /** A connector that restarts after the previous test's rebalance restores the topic's limit, and the record gets through. */
     private static Optional<MirrorFailure> findFailureOrProvokeItAgain() throws Exception {
-        Optional<MirrorFailure> failure = side(TO).mirror(FROM).failure();
+        Optional<MirrorFailure> failure = side(TO).mirrorReader(FROM).findLatestFailure();
         PartitionId partition = new PartitionId(LARGE, 0);
-        long copied = side(TO).mirror(FROM).offsets().of(partition).orElse(0L);
-        if (failure.isEmpty() && copied >= side(FROM).reading().log(partition).end()) {
+        long copied = side(TO).mirrorReader(FROM).readOffsets().findCopiedOffset(partition).orElse(0L);
+        if (failure.isEmpty() && copied >= side(FROM).readConsumption().logSpanOf(partition).end()) {
             sendRecordThatTheDestinationRefuses();
         }
         return failure;
     }
 
     private static boolean witnessIsCopiedBeyond(Map<PartitionId, LogSpan> written) {
-        MirrorOffsets copied = side(TO).mirror(FROM).offsets();
+        MirrorOffsets copied = side(TO).mirrorReader(FROM).readOffsets();
         return written.entrySet().stream()
                 .filter(log -> log.getKey().topic().equals(PairWitness.TOPIC))
                 .allMatch(log ->
-                        copied.of(log.getKey()).orElse(0L) > log.getValue().end());
+                        copied.findCopiedOffset(log.getKey()).orElse(0L) > log.getValue().end());
     }
 
     /** The new cluster asks nobody who is there. */
     private static Access everybody() {
         return new Access(
                 DESTINATION.addresses().stream()
-                        .map(address -> new Endpoint(address, MovingNodes.PORT))
+                        .map(address -> new Endpoint(address, MigrationNodes.DEFAULT_PORT))
                         .toList(),
                 Optional.empty(),
                 Optional.empty());
@@ -335,7 +335,7 @@ class MirrorMakerIT {
     }
 
     private static Map<String, String> settingsThere(String topic) {
-        return side(TO).topics().stream()
+        return side(TO).listTopics().stream()
                 .filter(shape -> shape.name().equals(topic))
                 .findFirst()
                 .orElseThrow()
@@ -350,10 +350,10 @@ class MirrorMakerIT {
         return new TranslateGroupsHandler(rig.links(), keeper());
     }
 
-    private static MirrorKeeper keeper() {
+    private static MirrorMakerReconciler keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
-        return new MirrorKeeper(
-                any -> provisioner, cluster -> MirrorKeeper.failure(cluster, rig.links()), Duration.ofSeconds(20));
+        return new MirrorMakerReconciler(
+                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.links()), Duration.ofSeconds(20));
     }
 
     private static LabNode node() {
@@ -364,8 +364,8 @@ class MirrorMakerIT {
                 .orElseThrow();
     }
 
-    private static ClusterEndpointAdmin side(String datacenter) {
-        return rig.links().side(rig.cluster(), datacenter);
+    private static TopicAndGroupAdmin side(String datacenter) {
+        return rig.links().getTopicAdminForSide(rig.cluster(), datacenter);
     }
 
     private static void sendInTransactions(String topic, int records) {

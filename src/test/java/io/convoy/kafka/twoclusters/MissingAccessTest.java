@@ -32,9 +32,9 @@ class MissingAccessTest {
 
         assertThat(missing.acls()).containsExactly(reads("shop"));
         assertThat(missing.quotas()).isEqualTo(SOURCE.quotas());
-        assertThat(missing.canBeAdded()).isTrue();
-        assertThat(missing.forPeople("new")).isEmpty();
-        assertThat(MissingAccess.of(SOURCE, SOURCE).canBeAdded()).isFalse();
+        assertThat(missing.hasAutomaticChanges()).isTrue();
+        assertThat(missing.listManualActions("new")).isEmpty();
+        assertThat(MissingAccess.of(SOURCE, SOURCE).hasAutomaticChanges()).isFalse();
     }
 
     @Test
@@ -43,8 +43,8 @@ class MissingAccessTest {
 
         MissingAccess missing = MissingAccess.of(SOURCE, open);
 
-        assertThat(missing.canBeAdded()).isFalse();
-        assertThat(missing.forPeople("new"))
+        assertThat(missing.hasAutomaticChanges()).isFalse();
+        assertThat(missing.listManualActions("new"))
                 .containsExactly(
                         "new has no authorizer, so it would not heed the ACLs of the old cluster (1)."
                                 + " Set authorizer.class.name on its brokers",
@@ -56,13 +56,13 @@ class MissingAccessTest {
         AccessRules more =
                 new AccessRules(SOURCE.acls(), Map.of(SHOP, Map.of("rate", 5.0, "share", 50.0)), SOURCE.users());
 
-        assertThat(MissingAccess.of(SOURCE, more).canBeAdded()).isFalse();
+        assertThat(MissingAccess.of(SOURCE, more).hasAutomaticChanges()).isFalse();
     }
 
     @Test
     void whoReadsATopicMayReadItsCopyOfAnotherName() {
-        assertThat(SOURCE.withCopies("").allAcls()).isEqualTo(SOURCE.allAcls());
-        assertThat(SOURCE.withCopies("old.").allAcls())
+        assertThat(SOURCE.withMirroredTopicAcls("").allAcls()).isEqualTo(SOURCE.allAcls());
+        assertThat(SOURCE.withMirroredTopicAcls("old.").allAcls())
                 .extracting(acl -> acl.pattern().name())
                 .containsExactlyInAnyOrder("orders", "old.orders");
     }
@@ -71,7 +71,7 @@ class MissingAccessTest {
     void whatAnOldClusterCannotTellIsLeftToPeople() {
         AccessRules old = new AccessRules(SOURCE.acls(), Map.of(), Set.of(), List.of("quotas", "SCRAM users"));
 
-        assertThat(MissingAccess.of(old, SOURCE).forPeople("new"))
+        assertThat(MissingAccess.of(old, SOURCE).listManualActions("new"))
                 .containsExactly("The old cluster's version does not tell its quotas and SCRAM users."
                         + " Create those that it has in new and confirm this step");
     }

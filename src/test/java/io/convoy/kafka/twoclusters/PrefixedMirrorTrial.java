@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.kafka.brokers.FoundClusterHandler;
+import io.convoy.kafka.brokers.AwaitNewClusterHandler;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ReadingView;
-import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabProvisioner;
 import io.convoy.lab.nodes.TestLab;
@@ -59,10 +59,10 @@ class PrefixedMirrorTrial {
         send();
         rig = KafkaRig.prefixed(SOURCE, DESTINATION).withTargetSettings(TestPair.targetSettings(Map.of()));
         steps = new LabSteps(
-                MirrorMakerPlan.of(
+                MirrorMakerPlanBuilder.build(
                         "lab",
-                        TwoClusterMigration.of(
-                                MovingNodes.of(rig.cluster()), rig.links().side(rig.cluster(), FROM))),
+                        TwoClusterMigration.observe(
+                                MigrationNodes.of(rig.cluster()), rig.links().getTopicAdminForSide(rig.cluster(), FROM))),
                 rig.cluster());
     }
 
@@ -75,7 +75,7 @@ class PrefixedMirrorTrial {
     @Test
     void aGroupGoesOnInCopiesThatAreCalledAfterTheSource() throws Exception {
         steps.provide("provision-dc_to");
-        rig.complete(new FoundClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
+        rig.complete(new AwaitNewClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
         rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
         steps.provide("start-mirror");
         rig.complete(
@@ -87,12 +87,12 @@ class PrefixedMirrorTrial {
 
         System.out.println(evidence);
         assertThat(evidence).singleElement().asString().startsWith("paid: continues in 1 partition");
-        ReadingView there = rig.links().side(rig.cluster(), TO).reading();
-        assertThat(there.log(new PartitionId(COPY, 0)).end()).isEqualTo(RECORDS);
-        assertThat(there.log(new PartitionId("paid", 0)).end())
+        ConsumptionSnapshot there = rig.links().getTopicAdminForSide(rig.cluster(), TO).readConsumption();
+        assertThat(there.logSpanOf(new PartitionId(COPY, 0)).end()).isEqualTo(RECORDS);
+        assertThat(there.logSpanOf(new PartitionId("paid", 0)).end())
                 .as("what producers will write to")
                 .isZero();
-        assertThat(there.group("paid").orElseThrow().committed().get(new PartitionId(COPY, 0)))
+        assertThat(there.findGroup("paid").orElseThrow().committed().get(new PartitionId(COPY, 0)))
                 .as("not beyond what was handled, and not at the beginning")
                 .isBetween(1L, (long) HANDLED);
         assertThat(readOn()).containsAll(all().subSet("" + (1_000 + HANDLED), "" + (1_000 + RECORDS)));
@@ -111,7 +111,7 @@ class PrefixedMirrorTrial {
                 consumer.poll(Duration.ofMillis(300)).forEach(record -> got.add(record.value()));
                 return got.contains("" + (1_000 + RECORDS - 1));
             });
-            rig.until(new ReadThereHandler(rig.links()), step, Outcome.Done.class::isInstance);
+            rig.until(new AwaitTargetConsumersHandler(rig.links()), step, Outcome.Done.class::isInstance);
         }
         return got;
     }
@@ -124,10 +124,10 @@ class PrefixedMirrorTrial {
         return all;
     }
 
-    private static MirrorKeeper keeper() {
+    private static MirrorMakerReconciler keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
-        return new MirrorKeeper(
-                any -> provisioner, cluster -> MirrorKeeper.failure(cluster, rig.links()), Duration.ofSeconds(20));
+        return new MirrorMakerReconciler(
+                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.links()), Duration.ofSeconds(20));
     }
 
     private static void send() {

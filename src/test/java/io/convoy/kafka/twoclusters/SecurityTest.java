@@ -10,8 +10,8 @@ import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
 import io.convoy.kafka.client.ClientSettings;
 import io.convoy.kafka.client.KafkaConnection;
-import io.convoy.kafka.client.NotLetInException;
-import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.client.KafkaAccessException;
+import io.convoy.kafka.model.BrokerConfiguration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +36,7 @@ class SecurityTest {
         KafkaSecurity plain = new KafkaSecurity(
                 Protocol.SASL_PLAINTEXT, Optional.of(Mechanism.PLAIN), Optional.empty(), Optional.empty());
 
-        Map<String, Object> settings = new ClientSettings(Map.of("CLICKS", "us\\er:" + password + "\n")).of(way(plain));
+        Map<String, Object> settings = new ClientSettings(Map.of("CLICKS", "us\\er:" + password + "\n")).buildProperties(way(plain));
 
         Password login = new Password((String) settings.get("sasl.jaas.config"));
         assertThat(JaasContext.loadClientContext(Map.of("sasl.jaas.config", login))
@@ -48,14 +48,14 @@ class SecurityTest {
 
     @Test
     void whatIsNotALoginIsRefusedWithoutBeingRepeated() {
-        assertThatThrownBy(() -> new ClientSettings(Map.of("CLICKS", "hunter2")).of(way(SCRAM)))
-                .isInstanceOf(NotLetInException.class)
+        assertThatThrownBy(() -> new ClientSettings(Map.of("CLICKS", "hunter2")).buildProperties(way(SCRAM)))
+                .isInstanceOf(KafkaAccessException.class)
                 .hasMessage("access.credentials (env:CLICKS) is not of the form user:password");
     }
 
     @Test
     void aMirrorMakerIsGivenVariablesOnly() {
-        Map<String, String> properties = new MirrorLogin(way(SCRAM)).properties("old");
+        Map<String, String> properties = new MirrorSecuritySettings(way(SCRAM)).buildProperties("old");
 
         assertThat(properties)
                 .containsEntry("old.security.protocol", "SASL_SSL")
@@ -64,8 +64,8 @@ class SecurityTest {
         assertThat(properties.get("old.sasl.jaas.config"))
                 .endsWith(
                         "ScramLoginModule required username=\"${env:CLICKS_USER}\" password=\"${env:CLICKS_PASSWORD}\";");
-        assertThat(MirrorLogin.providers(properties)).containsEntry("config.providers", "directory,env");
-        assertThat(new MirrorLogin(way(SCRAM)).needed())
+        assertThat(MirrorSecuritySettings.buildProviderProperties(properties)).containsEntry("config.providers", "directory,env");
+        assertThat(new MirrorSecuritySettings(way(SCRAM)).listRequiredSecrets())
                 .containsExactly(
                         "the environment variable CLICKS_PASSWORD",
                         "the environment variable CLICKS_USER",
@@ -78,7 +78,7 @@ class SecurityTest {
         KafkaConnection connection = new KafkaConnection(
                 "access", "10.0.0.1:9094", Optional.of(new SecretReference("kubernetes:clicks/scram")), SCRAM);
 
-        assertThat(new MirrorLogin(connection).properties("old").get("old.sasl.jaas.config"))
+        assertThat(new MirrorSecuritySettings(connection).buildProperties("old").get("old.sasl.jaas.config"))
                 .contains(
                         "${directory:/etc/convoy/clicks/scram:username}",
                         "${directory:/etc/convoy/clicks/scram:password}");
@@ -86,14 +86,14 @@ class SecurityTest {
 
     @Test
     void aClusterThatLetsEverybodyInAddsNothing() {
-        assertThat(new MirrorLogin(way(KafkaSecurity.NONE)).properties("old")).isEmpty();
+        assertThat(new MirrorSecuritySettings(way(KafkaSecurity.NONE)).buildProperties("old")).isEmpty();
     }
 
     @Test
     void theListenerBetweenBrokersIsSaidEvenWhereItWasKafkasDefaultAndNotTwice() {
-        assertThat(new BrokerFile(Map.of("listeners", "PLAINTEXT://:9092"), Set.of()).common())
+        assertThat(new BrokerConfiguration(Map.of("listeners", "PLAINTEXT://:9092"), Set.of()).commonSettings())
                 .isEqualTo(Map.of("inter.broker.listener.name", "PLAINTEXT"));
-        assertThat(new BrokerFile(Map.of("security.inter.broker.protocol", "SSL"), Set.of()).common())
+        assertThat(new BrokerConfiguration(Map.of("security.inter.broker.protocol", "SSL"), Set.of()).commonSettings())
                 .isEqualTo(Map.of("security.inter.broker.protocol", "SSL"));
     }
 

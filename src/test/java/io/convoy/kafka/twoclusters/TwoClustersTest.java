@@ -8,17 +8,17 @@ import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.LogSpan;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.model.OtherGroup;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.model.ReadingView;
-import io.convoy.kafka.model.TopicShape;
-import io.convoy.kafka.planning.DrainOutPlan;
-import io.convoy.kafka.planning.MirrorMakerPlan;
-import io.convoy.kafka.twoclusters.ReadThereHandler.Subscriptions;
-import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.model.TopicDefinition;
+import io.convoy.kafka.planning.DrainOutPlanBuilder;
+import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
+import io.convoy.kafka.twoclusters.AwaitTargetConsumersHandler.Subscriptions;
+import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -42,39 +42,39 @@ public class TwoClustersTest {
 
     @Test
     void whatIsMissingIsMadeBareAndConfiguredThen() {
-        TopicShape wanted = new TopicShape("payments", 6, 3, Map.of("retention.ms", "5", "min.insync.replicas", "2"));
-        TopicShape found = new TopicShape("payments", 4, 3, Map.of("retention.ms", "7", "min.insync.replicas", "2"));
+        TopicDefinition wanted = new TopicDefinition("payments", 6, 3, Map.of("retention.ms", "5", "min.insync.replicas", "2"));
+        TopicDefinition found = new TopicDefinition("payments", 4, 3, Map.of("retention.ms", "7", "min.insync.replicas", "2"));
 
-        assertThat(TopicCopy.of(List.of(wanted), List.of(), 3).create()).containsExactly(wanted);
-        TopicCopy copy = TopicCopy.of(List.of(wanted), List.of(found), 3);
-        assertThat(copy.grow()).containsExactly(Map.entry("payments", 6));
-        assertThat(copy.configure()).containsExactly(Map.entry("payments", Map.of("retention.ms", "5")));
-        assertThat(TopicCopy.of(List.of(wanted), List.of(wanted), 3).isDone()).isTrue();
+        assertThat(TopicDiff.of(List.of(wanted), List.of(), 3).toCreate()).containsExactly(wanted);
+        TopicDiff copy = TopicDiff.of(List.of(wanted), List.of(found), 3);
+        assertThat(copy.toGrow()).containsExactly(Map.entry("payments", 6));
+        assertThat(copy.toConfigure()).containsExactly(Map.entry("payments", Map.of("retention.ms", "5")));
+        assertThat(TopicDiff.of(List.of(wanted), List.of(wanted), 3).isDone()).isTrue();
     }
 
     @Test
     void replicasAndWhatMustBeInSyncAreBoundedByTheBrokers() {
-        TopicShape wanted = new TopicShape("payments", 6, 3, Map.of("min.insync.replicas", "2"));
+        TopicDefinition wanted = new TopicDefinition("payments", 6, 3, Map.of("min.insync.replicas", "2"));
 
-        assertThat(wanted.within(1)).isEqualTo(new TopicShape("payments", 6, 1, Map.of("min.insync.replicas", "1")));
-        assertThat(wanted.within(2)).isEqualTo(new TopicShape("payments", 6, 2, Map.of("min.insync.replicas", "2")));
+        assertThat(wanted.limitToBrokers(1)).isEqualTo(new TopicDefinition("payments", 6, 1, Map.of("min.insync.replicas", "1")));
+        assertThat(wanted.limitToBrokers(2)).isEqualTo(new TopicDefinition("payments", 6, 2, Map.of("min.insync.replicas", "2")));
     }
 
     @Test
     void aTopicWithTooManyPartitionsIsAConflictAndAnUnknownKeyIsTold() {
-        TopicShape wanted = new TopicShape("payments", 2, 1, Map.of("message.format.version", "2.8", "a", "1"));
-        TopicShape found = new TopicShape("payments", 3, 1, Map.of("a", "1"));
+        TopicDefinition wanted = new TopicDefinition("payments", 2, 1, Map.of("message.format.version", "2.8", "a", "1"));
+        TopicDefinition found = new TopicDefinition("payments", 3, 1, Map.of("a", "1"));
 
-        TopicCopy copy = TopicCopy.of(List.of(wanted), List.of(found), 1);
+        TopicDiff copy = TopicDiff.of(List.of(wanted), List.of(found), 1);
 
         assertThat(copy.conflicts()).containsExactly("payments has 3 partitions there and 2 in the source");
-        assertThat(copy.unknown()).containsExactly("message.format.version");
-        assertThat(copy.configure()).isEmpty();
+        assertThat(copy.unsupportedKeys()).containsExactly("message.format.version");
+        assertThat(copy.toConfigure()).isEmpty();
     }
 
     @Test
     void copiesKeepTheirTimestampsAndAnOldLimitBecomesTheCurrentOnes() {
-        TopicShape topic = new TopicShape(
+        TopicDefinition topic = new TopicDefinition(
                 "payments",
                 1,
                 1,
@@ -82,10 +82,10 @@ public class TwoClustersTest {
         Map<String, String> forCopies =
                 Map.of("message.timestamp.type", "CreateTime", "message.timestamp.before.max.ms", "9");
 
-        List<TopicShape> wanted = TopicCopy.listWanted(
+        List<TopicDefinition> wanted = TopicDiff.listDesiredTopics(
                 List.of(topic), new MakeTopics("old", "new", Optional.of(forCopies), Optional.of("old.")));
 
-        assertThat(wanted).extracting(TopicShape::name).containsExactly("payments", "old.payments");
+        assertThat(wanted).extracting(TopicDefinition::name).containsExactly("payments", "old.payments");
         assertThat(wanted.get(0).settings())
                 .isEqualTo(Map.of(
                         "message.timestamp.type",
@@ -103,20 +103,20 @@ public class TwoClustersTest {
         GroupState reading = new GroupState("app", 1, Set.of(FIRST), Map.of());
         ReadThere step = new ReadThere("old", "new", "", List.of("app"));
         RunNotes notes = JsonNotes.empty();
-        assertThat(ReadThereHandler.findLacks(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
+        assertThat(AwaitTargetConsumersHandler.findGroupProblems(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
                 .containsEntry("app", "does not read left");
 
-        Subscriptions.add(List.of(reading), notes);
-        Subscriptions.add(List.of(stopped), notes);
+        Subscriptions.recordAssignments(List.of(reading), notes);
+        Subscriptions.recordAssignments(List.of(stopped), notes);
 
-        assertThat(ReadThereHandler.findLacks(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
+        assertThat(AwaitTargetConsumersHandler.findGroupProblems(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
                 .isEmpty();
     }
 
     @Test
     void aGroupHasAllToReadOfAPartitionOfItsTopicsThatItNeverRead() {
         GroupState group = new GroupState("app", 0, Set.of(), Map.of(FIRST, 3L));
-        ReadingView view = new ReadingView(
+        ConsumptionSnapshot view = new ConsumptionSnapshot(
                 Map.of(
                         FIRST,
                         new LogSpan(5, 9),
@@ -126,8 +126,8 @@ public class TwoClustersTest {
                         new LogSpan(0, 1)),
                 List.of(group));
 
-        assertThat(view.unread(group)).containsExactlyInAnyOrderEntriesOf(Map.of(FIRST, 5L, SECOND, 1L));
-        assertThat(view.unclaimed()).containsExactly(new PartitionId("other", 0));
+        assertThat(view.findUnreadPartitions(group)).containsExactlyInAnyOrderEntriesOf(Map.of(FIRST, 5L, SECOND, 1L));
+        assertThat(view.findPartitionsWithoutGroup()).containsExactly(new PartitionId("other", 0));
     }
 
     @Test
@@ -135,29 +135,29 @@ public class TwoClustersTest {
         GroupState here = new GroupState("app", 2, Set.of(FIRST, new PartitionId("other", 0)), Map.of());
         GroupState idle = new GroupState("idle", 0, Set.of(), Map.of(FIRST, 1L));
 
-        assertThat(Readers.compare(List.of(here, idle), List.of()))
-                .isEqualTo(new Readers(List.of(), Map.of("app", "no live member there"), List.of("idle")));
-        assertThat(Readers.compare(List.of(here), List.of(new GroupState("app", 1, Set.of(FIRST), Map.of())))
-                        .missing())
+        assertThat(GroupCoverage.compare(List.of(here, idle), List.of()))
+                .isEqualTo(new GroupCoverage(List.of(), Map.of("app", "no live member there"), List.of("idle")));
+        assertThat(GroupCoverage.compare(List.of(here), List.of(new GroupState("app", 1, Set.of(FIRST), Map.of())))
+                        .problemsByGroup())
                 .containsExactly(Map.entry("app", "does not read other there"));
-        assertThat(Readers.compare(List.of(here), List.of(here)).missing()).isEmpty();
+        assertThat(GroupCoverage.compare(List.of(here), List.of(here)).problemsByGroup()).isEmpty();
     }
 
     @Test
     void whoReadsStillIsNamedWhateverKindOfGroupItIs() {
         GroupState reading = new GroupState("app", 2, Set.of(FIRST), Map.of());
         GroupState idle = new GroupState("idle", 0, Set.of(), Map.of(FIRST, 1L));
-        OtherGroup sharing = new OtherGroup("mails", OtherGroup.Kind.SHARE, true);
-        OtherGroup gone = new OtherGroup("totals", OtherGroup.Kind.STREAMS, false);
+        NonConsumerGroup sharing = new NonConsumerGroup("mails", NonConsumerGroup.GroupKind.SHARE, true);
+        NonConsumerGroup gone = new NonConsumerGroup("totals", NonConsumerGroup.GroupKind.STREAMS, false);
 
-        assertThat(LeaveGroupsHandler.atWork(List.of(idle, reading), List.of(sharing, gone)))
+        assertThat(LeaveGroupsHandler.describeActiveGroups(List.of(idle, reading), List.of(sharing, gone)))
                 .containsOnlyKeys("app", "mails");
-        assertThat(LeaveGroupsHandler.atWork(List.of(idle), List.of(gone))).isEmpty();
+        assertThat(LeaveGroupsHandler.describeActiveGroups(List.of(idle), List.of(gone))).isEmpty();
     }
 
     @Test
     void threeControllersInDifferentRacksFoundTheCluster() {
-        ChangePlan plan = DrainOutPlan.of("demo-kafka", move());
+        ChangePlan plan = DrainOutPlanBuilder.build("demo-kafka", move());
 
         ProvisionNodes step = (ProvisionNodes) plan.steps().get(0).apply();
         assertThat(step.nodes())
@@ -166,12 +166,12 @@ public class TwoClustersTest {
         assertThat(step.settings().get("controller.quorum.bootstrap.servers"))
                 .isEqualTo("127.21.2.1:9093,127.21.2.2:9093,127.21.2.3:9093");
         assertThat(step.settings().get("cluster.id")).isNotEqualTo("cluster");
-        assertThat(plan).isEqualTo(DrainOutPlan.of("demo-kafka", move()));
+        assertThat(plan).isEqualTo(DrainOutPlanBuilder.build("demo-kafka", move()));
     }
 
     @Test
     void whatChangesSomethingBeforeThePointOfNoReturnCanBeTakenBack() {
-        assertThat(DrainOutPlan.of("demo-kafka", move()).steps().stream()
+        assertThat(DrainOutPlanBuilder.build("demo-kafka", move()).steps().stream()
                         .takeWhile(step -> !(step.apply() instanceof PointOfNoReturn)))
                 .filteredOn(step -> step.undo().step().isEmpty())
                 .extracting(step -> step.apply().tag())
@@ -187,7 +187,7 @@ public class TwoClustersTest {
 
     @Test
     void aPlanSaysThatOrderAcrossTheSwitchIsNotKept() {
-        ChangePlan plan = DrainOutPlan.of("demo-kafka", move());
+        ChangePlan plan = DrainOutPlanBuilder.build("demo-kafka", move());
 
         assertThat(plan.isBlocked()).isFalse();
         assertThat(plan.summary()).contains("not across it");
@@ -197,31 +197,31 @@ public class TwoClustersTest {
     @Test
     void whatBelongsToKafkaItselfIsLeftAndWhatOnlyHasSuchANameIsTold() {
         assertThat(List.of("orders.replica", "billing.internal", "connect-offsets", "_schemas"))
-                .allMatch(InternalTopics::isNone);
+                .allMatch(InternalTopics::isUserTopic);
         assertThat(List.of(
                         "__consumer_offsets",
                         "mm2-configs.old.internal",
                         "a.checkpoints.internal",
                         "__strimzi_store_topic",
                         "strimzi.cruisecontrol.metrics"))
-                .noneMatch(InternalTopics::isNone)
-                .noneMatch(InternalTopics::isDoubtful);
+                .noneMatch(InternalTopics::isUserTopic)
+                .noneMatch(InternalTopics::isPossiblyUserTopic);
         assertThat(List.of("heartbeats", "__orders", ".orders"))
-                .noneMatch(InternalTopics::isNone)
-                .allMatch(InternalTopics::isDoubtful);
+                .noneMatch(InternalTopics::isUserTopic)
+                .allMatch(InternalTopics::isPossiblyUserTopic);
     }
 
     @Test
     void aReviewerIsToldWhatStaysAndWhichTopicsBelongToTools() {
-        Seen seen = move().seen().orElseThrow();
+        SourceState seen = move().sourceState().orElseThrow();
         List<PartitionState> partitions = new ArrayList<>(seen.view().partitions());
         PartitionState any = partitions.get(0);
         partitions.add(new PartitionState(new PartitionId("heartbeats", 0), any.replicas(), any.size(), 1));
         KafkaView view = new KafkaView("source", seen.view().brokers(), partitions);
-        TopicShape offsets = new TopicShape("connect-offsets", 25, 3, Map.of("cleanup.policy", "compact"));
-        ChangePlan plan = MirrorMakerPlan.of(
+        TopicDefinition offsets = new TopicDefinition("connect-offsets", 25, 3, Map.of("cleanup.policy", "compact"));
+        ChangePlan plan = MirrorMakerPlanBuilder.build(
                 "fleet",
-                new TwoClusterMigration(move().nodes(), Optional.of(new Seen(view, List.of(offsets), seen.reading()))));
+                new TwoClusterMigration(move().nodes(), Optional.of(new SourceState(view, List.of(offsets), seen.consumption()))));
 
         assertThat(plan.findings())
                 .extracting(Finding::message)
@@ -231,7 +231,7 @@ public class TwoClustersTest {
 
     @Test
     void aClusterThatNobodyCouldLookAtIsABlockedSketch() {
-        ChangePlan plan = DrainOutPlan.of("demo-kafka", new TwoClusterMigration(move().nodes(), Optional.empty()));
+        ChangePlan plan = DrainOutPlanBuilder.build("demo-kafka", new TwoClusterMigration(move().nodes(), Optional.empty()));
 
         assertThat(plan.findings())
                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -242,11 +242,11 @@ public class TwoClustersTest {
     public static TwoClusterMigration move() {
         KafkaView view = PaymentsView.healthy().observed().orElseThrow();
         return new TwoClusterMigration(
-                MovingNodes.of(PaymentsView.cluster()),
-                Optional.of(new TwoClusterMigration.Seen(
+                MigrationNodes.of(PaymentsView.cluster()),
+                Optional.of(new TwoClusterMigration.SourceState(
                         view,
-                        List.of(new TopicShape("payments", 2, 3, Map.of("cleanup.policy", "delete"))),
-                        new ReadingView(
+                        List.of(new TopicDefinition("payments", 2, 3, Map.of("cleanup.policy", "delete"))),
+                        new ConsumptionSnapshot(
                                 Map.of(FIRST, new LogSpan(0, 9), SECOND, new LogSpan(0, 9)),
                                 List.of(new GroupState("app", 1, Set.of(FIRST, SECOND), Map.of(FIRST, 4L)))))));
     }

@@ -2,9 +2,9 @@ package io.convoy.kafka.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.kafka.zookeeper.EnsembleFork.Member;
-import io.convoy.kafka.zookeeper.EnsembleFork.Next;
-import io.convoy.kafka.zookeeper.EnsembleFork.Running;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkServer;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkAction;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkState;
 import io.convoy.plan.model.PlannedServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,76 +21,76 @@ class EnsembleForkTest {
 
     @Test
     void theOthersStopBeforeTheAnchor() {
-        assertThat(next(Running.OBSERVES, Running.OBSERVES, Running.OBSERVES)).isEqualTo(new Next.Stop(server(3)));
-        assertThat(next(Running.OBSERVES, Running.OBSERVES, Running.STOPPED)).isEqualTo(new Next.Stop(server(2)));
+        assertThat(next(ForkState.OBSERVES, ForkState.OBSERVES, ForkState.OBSERVES)).isEqualTo(new ForkAction.Stop(server(3)));
+        assertThat(next(ForkState.OBSERVES, ForkState.OBSERVES, ForkState.STOPPED)).isEqualTo(new ForkAction.Stop(server(2)));
     }
 
     @Test
     void theAnchorServesUntilItsRestartAloneCompletesAMajority() {
-        assertThat(next(Running.OBSERVES, Running.STOPPED, Running.STOPPED)).isEqualTo(new Next.Start(server(2)));
-        assertThat(next(Set.of(2), Running.OBSERVES, Running.LOOKS, Running.STOPPED))
-                .isEqualTo(new Next.StopAnchor(server(1)));
-        assertThat(next(Running.OBSERVES)).isEqualTo(new Next.StopAnchor(server(1)));
+        assertThat(next(ForkState.OBSERVES, ForkState.STOPPED, ForkState.STOPPED)).isEqualTo(new ForkAction.Start(server(2)));
+        assertThat(next(Set.of(2), ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.StopAnchor(server(1)));
+        assertThat(next(ForkState.OBSERVES)).isEqualTo(new ForkAction.StopAnchor(server(1)));
     }
 
     @Test
     void aStoppedAnchorStartsFirst() {
-        assertThat(next(Running.STOPPED, Running.STOPPED, Running.STOPPED)).isEqualTo(new Next.Start(server(1)));
+        assertThat(next(ForkState.STOPPED, ForkState.STOPPED, ForkState.STOPPED)).isEqualTo(new ForkAction.Start(server(1)));
     }
 
     @Test
     void aServerThatCameBackWithTheOldConfigurationIsNamedAndNotRestartedAgain() {
-        assertThat(next(Set.of(2), Running.OBSERVES, Running.OBSERVES, Running.STOPPED))
-                .isEqualTo(new Next.Correct(List.of(server(2))));
-        assertThat(next(Set.of(1, 2), Running.OBSERVES, Running.LOOKS, Running.STOPPED))
-                .isEqualTo(new Next.Correct(List.of(server(1))));
-        assertThat(next(Set.of(1, 2), Running.VOTES, Running.VOTES, Running.OBSERVES))
-                .isEqualTo(new Next.Correct(List.of(server(3))));
-        assertThat(next(Running.MISCONFIGURED)).isEqualTo(new Next.Correct(List.of(server(1))));
+        assertThat(next(Set.of(2), ForkState.OBSERVES, ForkState.OBSERVES, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Correct(List.of(server(2))));
+        assertThat(next(Set.of(1, 2), ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Correct(List.of(server(1))));
+        assertThat(next(Set.of(1, 2), ForkState.VOTES, ForkState.VOTES, ForkState.OBSERVES))
+                .isEqualTo(new ForkAction.Correct(List.of(server(3))));
+        assertThat(next(ForkState.MISCONFIGURED)).isEqualTo(new ForkAction.Correct(List.of(server(1))));
     }
 
     @Test
     void anEnsembleThatFormedWithoutTheAnchorIsRefused() {
-        assertThat(next(Set.of(2), Running.OBSERVES, Running.VOTES, Running.VOTES))
+        assertThat(next(Set.of(2), ForkState.OBSERVES, ForkState.VOTES, ForkState.VOTES))
                 .isInstanceOfSatisfying(
-                        Next.Refuse.class, refuse -> assertThat(refuse.reason()).contains("zookeeper-1", "version-2"));
+                        ForkAction.Refuse.class, refuse -> assertThat(refuse.reason()).contains("zookeeper-1", "version-2"));
     }
 
     @Test
     void noMoreThanAMajorityWithTheAnchorStartsBeforeThereIsALeader() {
-        assertThat(next(Set.of(1, 2), Running.LOOKS, Running.LOOKS, Running.STOPPED))
-                .isEqualTo(new Next.AwaitLeader(List.of(server(1), server(2))));
-        assertThat(next(Set.of(1, 2), Running.STOPPED, Running.LOOKS, Running.STOPPED))
+        assertThat(next(Set.of(1, 2), ForkState.LOOKS, ForkState.LOOKS, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.AwaitLeader(List.of(server(1), server(2))));
+        assertThat(next(Set.of(1, 2), ForkState.STOPPED, ForkState.LOOKS, ForkState.STOPPED))
                 .as("the anchor has died")
-                .isEqualTo(new Next.Start(server(1)));
-        assertThat(next(Set.of(1, 2), Running.VOTES, Running.VOTES, Running.STOPPED))
-                .isEqualTo(new Next.Start(server(3)));
+                .isEqualTo(new ForkAction.Start(server(1)));
+        assertThat(next(Set.of(1, 2), ForkState.VOTES, ForkState.VOTES, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Start(server(3)));
     }
 
     @Test
     void nothingIsStoppedWhileTheAnchorLags() {
-        assertThat(next(Running.LOOKS, Running.OBSERVES, Running.OBSERVES)).isInstanceOf(Next.Refuse.class);
-        assertThat(next(Running.STOPPED, Running.OBSERVES, Running.OBSERVES)).isInstanceOf(Next.Refuse.class);
+        assertThat(next(ForkState.LOOKS, ForkState.OBSERVES, ForkState.OBSERVES)).isInstanceOf(ForkAction.Refuse.class);
+        assertThat(next(ForkState.STOPPED, ForkState.OBSERVES, ForkState.OBSERVES)).isInstanceOf(ForkAction.Refuse.class);
     }
 
     @Test
     void whoeverElseLagsEverythingIsCheckedFirstAsLongAsTheAnchorObserves() {
-        assertThat(course(Set.of(), Running.OBSERVES, Running.LOOKS, Running.STOPPED)
-                        .canStillWait())
+        assertThat(course(Set.of(), ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED)
+                        .isAnchorObserving())
                 .isTrue();
-        assertThat(course(Set.of(), Running.STOPPED, Running.STOPPED, Running.STOPPED)
-                        .canStillWait())
+        assertThat(course(Set.of(), ForkState.STOPPED, ForkState.STOPPED, ForkState.STOPPED)
+                        .isAnchorObserving())
                 .isFalse();
-        assertThat(course(Set.of(1), Running.LOOKS, Running.STOPPED, Running.STOPPED)
-                        .canStillWait())
+        assertThat(course(Set.of(1), ForkState.LOOKS, ForkState.STOPPED, ForkState.STOPPED)
+                        .isAnchorObserving())
                 .isFalse();
     }
 
     @Test
     void whatAConvoyThatDiedHadRestartedIsRestartedAgain() {
-        assertThat(next(Running.OBSERVES, Running.LOOKS, Running.STOPPED)).isEqualTo(new Next.Stop(server(2)));
-        assertThat(next(Set.of(2), Running.LOOKS, Running.LOOKS, Running.STOPPED))
-                .isEqualTo(new Next.Stop(server(1)));
+        assertThat(next(ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED)).isEqualTo(new ForkAction.Stop(server(2)));
+        assertThat(next(Set.of(2), ForkState.LOOKS, ForkState.LOOKS, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Stop(server(1)));
     }
 
     /** A world in which servers obey late, and in which Convoy dies before it has noted what it has started. */
@@ -106,7 +106,7 @@ class EnsembleForkTest {
 
     private static final class World {
         private final Random random;
-        private final TreeMap<Integer, Running> servers = new TreeMap<>();
+        private final TreeMap<Integer, ForkState> servers = new TreeMap<>();
         /** Servers that run with their new settings. */
         private final Set<Integer> changed = new TreeSet<>();
 
@@ -115,35 +115,35 @@ class EnsembleForkTest {
 
         World(int count, Random random) {
             this.random = random;
-            IntStream.rangeClosed(1, count).forEach(id -> servers.put(id, Running.OBSERVES));
+            IntStream.rangeClosed(1, count).forEach(id -> servers.put(id, ForkState.OBSERVES));
         }
 
         void run() {
             for (int step = 0; step < 1_000; step++) {
                 elect();
-                List<Member> members = new ArrayList<>();
-                servers.forEach((id, running) -> members.add(new Member(server(id), running)));
+                List<ForkServer> members = new ArrayList<>();
+                servers.forEach((id, running) -> members.add(new ForkServer(server(id), running)));
                 EnsembleFork course = new EnsembleFork(members, restarted);
-                Next next = course.next();
-                if (next instanceof Next.Forked) {
+                ForkAction next = course.nextAction();
+                if (next instanceof ForkAction.Forked) {
                     return;
                 }
-                if (next instanceof Next.Stop stop && random.nextBoolean()) {
-                    servers.put(stop.server().id(), Running.STOPPED);
+                if (next instanceof ForkAction.Stop stop && random.nextBoolean()) {
+                    servers.put(stop.server().id(), ForkState.STOPPED);
                     changed.remove(stop.server().id());
                 }
-                if (next instanceof Next.StopAnchor stop && random.nextBoolean()) {
+                if (next instanceof ForkAction.StopAnchor stop && random.nextBoolean()) {
                     assertThat(changed).as("ready before the anchor stops").hasSize(servers.size() / 2);
-                    servers.put(stop.server().id(), Running.STOPPED);
+                    servers.put(stop.server().id(), ForkState.STOPPED);
                 }
-                if (next instanceof Next.Start start) {
+                if (next instanceof ForkAction.Start start) {
                     if (random.nextInt(4) > 0) {
                         restarted.add(start.server().id());
                     }
-                    servers.put(start.server().id(), Running.LOOKS);
+                    servers.put(start.server().id(), ForkState.LOOKS);
                     changed.add(start.server().id());
                 }
-                assertThat(next).isNotInstanceOf(Next.Refuse.class);
+                assertThat(next).isNotInstanceOf(ForkAction.Refuse.class);
             }
             throw new AssertionError("It did not end: " + servers);
         }
@@ -153,22 +153,22 @@ class EnsembleForkTest {
                 if (quorum.isEmpty()) {
                     quorum = Set.copyOf(changed);
                 }
-                changed.forEach(id -> servers.put(id, Running.VOTES));
+                changed.forEach(id -> servers.put(id, ForkState.VOTES));
             }
         }
     }
 
-    private static Next next(Running... running) {
+    private static ForkAction next(ForkState... running) {
         return next(Set.of(), running);
     }
 
-    private static Next next(Set<Integer> restarted, Running... running) {
-        return course(restarted, running).next();
+    private static ForkAction next(Set<Integer> restarted, ForkState... running) {
+        return course(restarted, running).nextAction();
     }
 
-    private static EnsembleFork course(Set<Integer> restarted, Running... running) {
-        List<Member> members = IntStream.range(0, running.length)
-                .mapToObj(index -> new Member(server(index + 1), running[index]))
+    private static EnsembleFork course(Set<Integer> restarted, ForkState... running) {
+        List<ForkServer> members = IntStream.range(0, running.length)
+                .mapToObj(index -> new ForkServer(server(index + 1), running[index]))
                 .toList();
         return new EnsembleFork(members, restarted);
     }

@@ -14,7 +14,7 @@ import io.convoy.execution.store.JsonNotes;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnusedConnections;
 import io.convoy.kafka.model.PaymentsView;
-import io.convoy.kafka.zookeeper.ForkMetadataHandler.Restarted;
+import io.convoy.kafka.zookeeper.ForkMetadataHandler.ForkProgress;
 import io.convoy.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.provision.NodeOrder;
@@ -53,7 +53,7 @@ class ManualForkTest {
 
     private volatile Map<String, String> answers = Map.of();
     private ProvisionState state = new ProvisionState.Present("127.0.0.1");
-    private StepMemory<Restarted> memory = new StepMemory<>(Optional.empty());
+    private StepMemory<ForkProgress> memory = new StepMemory<>(Optional.empty());
 
     ManualForkTest() throws IOException {}
 
@@ -90,7 +90,7 @@ class ManualForkTest {
 
     @Test
     void doesNotStopAServerAgainThatTheOperatorRestartedBetweenTwoPolls() {
-        memory = new StepMemory<>(Optional.of(new Restarted(Set.of(), Optional.of(4), Optional.empty())));
+        memory = new StepMemory<>(Optional.of(new ForkProgress(Set.of(), Optional.of(4), Optional.empty())));
 
         assertThat(advance(0)).isInstanceOf(Outcome.Waiting.class);
         assertThat(advance(29)).isInstanceOf(Outcome.Waiting.class);
@@ -108,8 +108,8 @@ class ManualForkTest {
 
     @Test
     void theOrderOfAPlanOfAnEarlierReleaseGivesACompleteFile() {
-        assertThat(new ForkOrders().reconfiguration(step)).isPresent();
-        Map<String, String> files = NodeFiles.render(ForkOrders.orderOf(PaymentsView.cluster(), step, server));
+        assertThat(new ForkOrders().findReconfiguration(step)).isPresent();
+        Map<String, String> files = NodeFiles.render(ForkOrders.buildOrder(PaymentsView.cluster(), step, server));
 
         assertThat(files).containsEntry("myid", "4\n");
         assertThat(files.get("zoo.cfg"))
@@ -121,11 +121,11 @@ class ManualForkTest {
     @Test
     void continuesWithTheMemoryOfAnEarlierRelease() {
         memory = new JsonStepMemory(Optional.of("{\"servers\":[4]}"))
-                .deserialize(Restarted.class)
+                .deserialize(ForkProgress.class)
                 .orElseThrow();
 
         assertThat(advance(0)).isInstanceOf(Outcome.Waiting.class);
-        assertThat(memory.get()).contains(new Restarted(Set.of(4), Optional.empty(), Optional.of(START)));
+        assertThat(memory.get()).contains(new ForkProgress(Set.of(4), Optional.empty(), Optional.of(START)));
     }
 
     private static String instructions(Outcome outcome) {

@@ -8,8 +8,8 @@ import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.EnsembleView;
-import io.convoy.kafka.model.ServerState;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.PlannedServer;
 import java.util.List;
 import java.util.Map;
@@ -30,33 +30,33 @@ class MetadataServersTest {
     void aServerSaysItsModeAndItsVersion() {
         Endpoint server = new Endpoint("10.0.0.1", 2181);
 
-        assertThat(ServerState.parse(server, SRVR.formatted("leader")))
-                .isEqualTo(new ServerState(server, Condition.LEADER, Optional.of("3.8.4")));
-        assertThat(ServerState.parse(server, SRVR.formatted("observer")).condition())
-                .isEqualTo(Condition.OBSERVER);
-        assertThat(ServerState.parse(server, SRVR.formatted("standalone")).condition())
-                .isEqualTo(Condition.STANDALONE);
-        assertThat(ServerState.parse(server, "This ZooKeeper instance is not currently serving requests")
-                        .condition())
-                .isEqualTo(Condition.LOOKING);
+        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("leader")))
+                .isEqualTo(new ZooKeeperServerState(server, ServerMode.LEADER, Optional.of("3.8.4")));
+        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("observer")).mode())
+                .isEqualTo(ServerMode.OBSERVER);
+        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("standalone")).mode())
+                .isEqualTo(ServerMode.STANDALONE);
+        assertThat(ZooKeeperServerState.parse(server, "This ZooKeeper instance is not currently serving requests")
+                        .mode())
+                .isEqualTo(ServerMode.LOOKING);
     }
 
     @Test
     void newServersAreNumberedBehindTheOldOnesAndObserveWithTheirPorts() {
-        MetadataServers servers = servers("clicks", List.of());
+        ZooKeeperMigration servers = servers("clicks", List.of());
 
-        assertThat(servers.servers()).extracting(PlannedServer::id).containsExactly(4, 5);
-        assertThat(servers.observing())
+        assertThat(servers.newServers()).extracting(PlannedServer::id).containsExactly(4, 5);
+        assertThat(servers.observerSettings())
                 .containsEntry("server.3", "10.0.0.3:2000:3000:participant;10.0.0.3:2181")
                 .containsEntry("server.4", "10.9.0.1:2000:3000:observer;10.9.0.1:2182")
                 .containsEntry("peerType", "observer");
-        assertThat(servers.voters()).containsOnlyKeys("server.4", "server.5");
-        assertThat(servers.alone())
+        assertThat(servers.voterEntries()).containsOnlyKeys("server.4", "server.5");
+        assertThat(servers.separateEnsembleSettings())
                 .doesNotContainKeys("server.1", "server.2", "server.3", "peerType")
                 .containsEntry("4lw.commands.whitelist", "conf,mntr,srvr")
                 .containsEntry("tickTime", "2000")
                 .containsEntry("server.5", "10.9.0.2:2000:3000:participant;10.9.0.2:2182");
-        assertThat(servers.connect()).isEqualTo("10.9.0.1:2182,10.9.0.2:2182/clicks");
+        assertThat(servers.connectString()).isEqualTo("10.9.0.1:2182,10.9.0.2:2182/clicks");
     }
 
     @Test
@@ -76,7 +76,7 @@ class MetadataServersTest {
                 server.2=0.0.0.0:2888:3888:participant;0.0.0.0:2181
                 """);
 
-        assertThat(config.withAddressOf(new Endpoint("10.0.0.2", 2181)).settings())
+        assertThat(config.withAddressOf(new Endpoint("10.0.0.2", 2181)).toSettings())
                 .containsEntry("server.1", "zk1:2888:3888:participant")
                 .containsEntry("server.2", "10.0.0.2:2888:3888:participant;0.0.0.0:2181");
     }
@@ -87,34 +87,34 @@ class MetadataServersTest {
                 .withAddressOf(Endpoint.parse("[fd00::1]:2181"));
 
         assertThat(config.hostOf(1)).isEqualTo("[fd00:0:0:0:0:0:0:1]");
-        assertThat(config.line(2, Endpoint.parse("[fd00::2]:2181"), "observer").getValue())
+        assertThat(config.buildServerEntry(2, Endpoint.parse("[fd00::2]:2181"), "observer").getValue())
                 .isEqualTo("[fd00:0:0:0:0:0:0:2]:2000:3000:observer;[fd00:0:0:0:0:0:0:2]:2181");
     }
 
     @Test
     void newServersInheritTheLimitsButNotThePathsAndChosenSettingsWin() {
-        ServerSettings settings = new ServerSettings(
+        ZooKeeperSettings settings = new ZooKeeperSettings(
                 Map.of("tickTime", "3000", "maxClientCnxns", "0", "syncLimit", "2", "dataDir", "/old", "serverId", "1"),
                 Map.of("syncLimit", "7", "dataDir", "/new"),
                 false);
 
-        assertThat(settings.common())
+        assertThat(settings.commonSettings())
                 .containsEntry("tickTime", "3000")
                 .containsEntry("maxClientCnxns", "0")
                 .containsEntry("syncLimit", "7")
                 .containsEntry("dataDir", "/new")
                 .doesNotContainKeys("serverId", "reconfigEnabled");
-        assertThat(settings.assumed()).containsExactly("initLimit", "minSessionTimeout", "maxSessionTimeout");
-        assertThat(settings.objections()).isEmpty();
+        assertThat(settings.listDefaultedLimits()).containsExactly("initLimit", "minSessionTimeout", "maxSessionTimeout");
+        assertThat(settings.findBlockers()).isEmpty();
     }
 
     private static List<Integer> ids(String cluster, List<String> others) {
-        return servers(cluster, others).servers().stream()
+        return servers(cluster, others).newServers().stream()
                 .map(PlannedServer::id)
                 .toList();
     }
 
-    private static MetadataServers servers(String cluster, List<String> others) {
+    private static ZooKeeperMigration servers(String cluster, List<String> others) {
         EnsembleConfig config = EnsembleConfig.parse("""
                 server.1=10.0.0.1:2000:3000:participant;10.0.0.1:2181
                 server.2=10.0.0.2:2000:3000:participant;10.0.0.2:2181
@@ -126,11 +126,11 @@ class MetadataServersTest {
                 List.of(new Endpoint("10.0.0.1", 2181)),
                 Optional.of("/" + cluster),
                 others.stream().map(ClusterName::new).toList());
-        return new MetadataServers(
+        return new ZooKeeperMigration(
                 new ClusterName(cluster),
                 source,
                 List.of(new Endpoint("10.9.0.1", 2182), new Endpoint("10.9.0.2", 2182)),
                 new EnsembleView(config, List.of()),
-                Promotion.byInventory(source));
+                PromotionAssessment.fromInventory(source));
     }
 }

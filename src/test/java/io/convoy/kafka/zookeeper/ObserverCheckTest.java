@@ -3,7 +3,7 @@ package io.convoy.kafka.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.provision.SettingsComparison;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ class ObserverCheckTest {
     @Test
     void aServerWithTheDefaultWhitelistIsBlocked() {
         assertBlocked(
-                check(Condition.OBSERVER, List.of("srvr"), Map.of()),
+                check(ServerMode.OBSERVER, List.of("srvr"), Map.of()),
                 "zookeeper-4: 4lw.commands.whitelist is allowing srvr, expected allowing conf, mntr, srvr");
     }
 
@@ -34,7 +34,7 @@ class ObserverCheckTest {
         assertBlocked(with("maxClientCnxns", "60"), "maxClientCnxns is 60, expected 0");
         assertBlocked(with("serverId", "5"), "myid is 5, expected 4");
         assertBlocked(with("server.2", "10.0.0.2:2888:3888:observer"), "voters is [1], expected [1, 2]");
-        assertBlocked(check(Condition.STANDALONE, ServerSettings.COMMANDS, Map.of()), "mode is standalone");
+        assertBlocked(check(ServerMode.STANDALONE, ZooKeeperSettings.REQUIRED_COMMANDS, Map.of()), "mode is standalone");
     }
 
     @Test
@@ -55,10 +55,10 @@ class ObserverCheckTest {
         Map<String, String> effective = new HashMap<>(ORDERED);
         effective.put("serverId", "4");
         effective.put(key, value);
-        return check(Condition.OBSERVER, ServerSettings.COMMANDS, effective);
+        return check(ServerMode.OBSERVER, ZooKeeperSettings.REQUIRED_COMMANDS, effective);
     }
 
-    private static Outcome check(Condition condition, List<String> allowed, Map<String, String> effective) {
+    private static Outcome check(ServerMode condition, List<String> allowed, Map<String, String> effective) {
         SettingsComparison comparison = new SettingsComparison();
         new ObserverCheck(new PlannedServer(4, "zookeeper-4", "10.9.0.1:2181"), condition, allowed, effective)
                 .addTo(comparison, ORDERED);

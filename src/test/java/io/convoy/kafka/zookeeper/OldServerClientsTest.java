@@ -41,6 +41,6 @@ class OldServerClientsTest {
                 List.of(new PlannedServer(1, "zookeeper-1", "10.0.0.1:2181")),
                 "10.9.0.1:2181",
                 List.of(3));
-        return PromoteMetadataHandler.judgeClients(step, server -> FourLetterCommands.parseClients(cons));
+        return PromoteMetadataHandler.checkRemainingClients(step, server -> FourLetterCommands.parseClients(cons));
     }
 }

@@ -8,7 +8,7 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
 import io.convoy.kafka.model.EnsembleConfig;
-import io.convoy.kafka.zookeeper.Promotion.Seen;
+import io.convoy.kafka.zookeeper.PromotionAssessment.EnsembleMembership;
 import io.convoy.plan.model.PlannedServer;
 import java.util.List;
 import java.util.Map;
@@ -32,21 +32,21 @@ class PromotionTest {
                         .isPossible())
                 .isTrue();
         assertThat(byInventory(List.of(new ClusterName("views")), Optional.of(new SecretReference("env:ZK")))
-                        .objections())
+                        .blockers())
                 .singleElement()
                 .satisfies(objection ->
                         assertThat(objection.reason()).isEqualTo("Other clusters still use the" + " ensemble: views"));
-        assertThat(byInventory(List.of(), Optional.empty()).objections())
+        assertThat(byInventory(List.of(), Optional.empty()).blockers())
                 .singleElement()
                 .satisfies(objection -> assertThat(objection.reason()).contains("no superuser"));
     }
 
     @Test
     void whoVotesIsWhoLeaves() {
-        Promotion promotion = Promotion.of(new Seen(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of()));
+        PromotionAssessment promotion = PromotionAssessment.fromMembership(new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of()));
 
         assertThat(promotion.isPossible()).isTrue();
-        assertThat(promotion.leaving())
+        assertThat(promotion.oldVoters())
                 .containsExactly(
                         new PlannedServer(1, "zookeeper-1", "10.0.0.1:2181"),
                         new PlannedServer(2, "zookeeper-2", "10.0.0.2:2181"));
@@ -58,11 +58,11 @@ class PromotionTest {
         EnsembleConfig larger = EnsembleConfig.parse(LINES + "server.7=10.0.0.7:2:3:observer\nversion=100000000");
         EnsembleConfig weighed = EnsembleConfig.parse(LINES + "weight.1=2\nversion=100000000");
 
-        assertObjection(new Seen(List.of(TWO), BOTH, List.of(CONFIG), List.of()), "10.0.0.2:2181");
-        assertObjection(new Seen(List.of(), BOTH, List.of(CONFIG, behind), List.of()), "have reconfiguration enabled");
-        assertObjection(new Seen(List.of(), BOTH, List.of(larger, larger), List.of()), "[7]");
-        assertObjection(new Seen(List.of(), BOTH, List.of(weighed, weighed), List.of()), "weights");
-        assertObjection(new Seen(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of("/solr")), "/solr");
+        assertObjection(new EnsembleMembership(List.of(TWO), BOTH, List.of(CONFIG), List.of()), "10.0.0.2:2181");
+        assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, behind), List.of()), "have reconfiguration enabled");
+        assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(larger, larger), List.of()), "[7]");
+        assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(weighed, weighed), List.of()), "weights");
+        assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of("/solr")), "/solr");
     }
 
     @Test
@@ -74,13 +74,13 @@ class PromotionTest {
         assertThat(EnsembleConfig.parse("").version()).isNegative();
     }
 
-    private static Promotion byInventory(List<ClusterName> others, Optional<SecretReference> credentials) {
-        return Promotion.byInventory(
+    private static PromotionAssessment byInventory(List<ClusterName> others, Optional<SecretReference> credentials) {
+        return PromotionAssessment.fromInventory(
                 new KafkaMetadata(Mode.ZOOKEEPER, List.of(ONE, TWO), Optional.empty(), others, credentials));
     }
 
-    private static void assertObjection(Seen seen, String words) {
-        assertThat(Promotion.of(seen).objections()).singleElement().satisfies(objection -> {
+    private static void assertObjection(EnsembleMembership seen, String words) {
+        assertThat(PromotionAssessment.fromMembership(seen).blockers()).singleElement().satisfies(objection -> {
             assertThat(objection.reason()).contains(words);
             assertThat(objection.remedy()).isNotBlank();
         });

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.kafka.model.EnsembleConfig;
-import io.convoy.kafka.model.ServerState;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.ZooKeeperServerState;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.plan.model.PlannedServer;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +22,13 @@ class SeparationTest {
 
     @Test
     void anEnsembleOfOneLeaderAndItsFollowersThatHearsOfNobodyIsSeparate() {
-        assertThat(new Separation(OWN, OWN_CONFIG, votes(), ALONE, List.of()).doubts())
+        assertThat(new SeparationEvidence(OWN, OWN_CONFIG, votes(), ALONE, List.of()).findProblems())
                 .isEmpty();
     }
 
     @Test
     void aProbeThatWasHeardOnTheOtherSideSpeaksAgainstIt() {
-        assertThat(new Separation(OWN, OWN_CONFIG, votes(), ALONE, List.of(new Endpoint("10.0.0.1", 2181))).doubts())
+        assertThat(new SeparationEvidence(OWN, OWN_CONFIG, votes(), ALONE, List.of(new Endpoint("10.0.0.1", 2181))).findProblems())
                 .singleElement()
                 .asString()
                 .contains("10.0.0.1:2181");
@@ -37,10 +37,10 @@ class SeparationTest {
     @Test
     void observersAndStrangersInTheConfigurationSpeakAgainstIt() {
         EnsembleConfig config = EnsembleConfig.parse("server.1=a:1:2:participant\nversion=0");
-        List<ServerState> observe =
-                OWN.stream().map(server -> state(server, Condition.OBSERVER)).toList();
+        List<ZooKeeperServerState> observe =
+                OWN.stream().map(server -> state(server, ServerMode.OBSERVER)).toList();
 
-        assertThat(new Separation(OWN, List.of(config), observe, Map.of(), List.of()).doubts())
+        assertThat(new SeparationEvidence(OWN, List.of(config), observe, Map.of(), List.of()).findProblems())
                 .anyMatch(doubt -> doubt.contains("OBSERVER"))
                 .anyMatch(doubt -> doubt.contains("[1]"))
                 .anyMatch(doubt -> doubt.contains("no answer to mntr"));
@@ -51,19 +51,19 @@ class SeparationTest {
         Map<String, String> followed =
                 Map.of("zk_synced_observers", "0", "zk_synced_non_voting_followers", "3", "zk_synced_followers", "2");
 
-        assertThat(new Separation(OWN, OWN_CONFIG, votes(), followed, List.of()).doubts())
+        assertThat(new SeparationEvidence(OWN, OWN_CONFIG, votes(), followed, List.of()).findProblems())
                 .containsExactly("its leader has additional followers: zk_synced_non_voting_followers=3");
     }
 
-    private static List<ServerState> votes() {
+    private static List<ZooKeeperServerState> votes() {
         return List.of(
-                state(OWN.get(0), Condition.FOLLOWER),
-                state(OWN.get(1), Condition.LEADER),
-                state(OWN.get(2), Condition.FOLLOWER));
+                state(OWN.get(0), ServerMode.FOLLOWER),
+                state(OWN.get(1), ServerMode.LEADER),
+                state(OWN.get(2), ServerMode.FOLLOWER));
     }
 
-    private static ServerState state(PlannedServer server, Condition condition) {
-        return new ServerState(Endpoint.parse(server.endpoint()), condition, Optional.of("3.8.4"));
+    private static ZooKeeperServerState state(PlannedServer server, ServerMode condition) {
+        return new ZooKeeperServerState(Endpoint.parse(server.endpoint()), condition, Optional.of("3.8.4"));
     }
 
     private static PlannedServer server(int id) {

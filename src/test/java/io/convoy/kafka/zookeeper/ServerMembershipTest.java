@@ -17,9 +17,9 @@ class ServerMembershipTest {
 
     @Test
     void aServerThatVotesIsFoundAndAnObserverIsNot() {
-        assertThat(ServerMembership.voting(CONFIG, List.of(node("10.0.0.2"), node("10.0.0.9"))))
+        assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(node("10.0.0.2"), node("10.0.0.9"))))
                 .isEmpty();
-        assertThat(ServerMembership.voting(CONFIG, List.of(node("10.0.0.2"), node("10.0.0.1"))))
+        assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(node("10.0.0.2"), node("10.0.0.1"))))
                 .hasValue(node("10.0.0.1"));
     }
 
@@ -28,8 +28,8 @@ class ServerMembershipTest {
         PlannedNode voter = new PlannedNode("zk", "r1", Optional.of("zk-1.test"), Optional.empty(), Optional.of(1));
         PlannedNode observer = new PlannedNode("zk", "r1", Optional.of("zk-2.test"), Optional.empty(), Optional.of(2));
 
-        assertThat(ServerMembership.voting(CONFIG, List.of(observer, voter))).hasValue(voter);
-        assertThat(ServerMembership.voting(CONFIG, List.of(observer))).isEmpty();
+        assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(observer, voter))).hasValue(voter);
+        assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(observer))).isEmpty();
     }
 
     private static PlannedNode node(String address) {

@@ -3,9 +3,9 @@ package io.convoy.kafka.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.EnsembleConfig;
-import io.convoy.kafka.model.ServerState.Condition;
-import io.convoy.kafka.zookeeper.VotePromotion.Member;
-import io.convoy.kafka.zookeeper.VotePromotion.Next;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
+import io.convoy.kafka.zookeeper.VotePromotion.ObservedServer;
+import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction;
 import io.convoy.plan.model.PlannedServer;
 import java.util.List;
 import java.util.Map;
@@ -30,40 +30,40 @@ class VotePromotionTest {
         EnsembleConfig now = config(5, 1, 2, 3, 4);
 
         assertThat(next(follow(now), follow(now, 2)))
-                .isEqualTo(new Next.Change(5, Optional.of("server.5=10.0.0.5:2:3:participant;4"), Optional.empty()));
+                .isEqualTo(new PromotionAction.Change(5, Optional.of("server.5=10.0.0.5:2:3:participant;4"), Optional.empty()));
     }
 
     @Test
     void nothingFollowsBeforeEveryServerHasTakenOverWhatWasBefore() {
-        List<Member> old = List.of(
-                member(1, Condition.LEADER, BOTH),
-                member(2, Condition.FOLLOWER, config(6, 1, 2, 3, 4, 5)),
-                member(3, Condition.FOLLOWER, BOTH));
+        List<ObservedServer> old = List.of(
+                member(1, ServerMode.LEADER, BOTH),
+                member(2, ServerMode.FOLLOWER, config(6, 1, 2, 3, 4, 5)),
+                member(3, ServerMode.FOLLOWER, BOTH));
 
-        assertThat(new VotePromotion(follow(BOTH), lines(), old).next())
-                .isInstanceOfSatisfying(Next.Wait.class, wait -> assertThat(wait.reason())
+        assertThat(new VotePromotion(follow(BOTH), lines(), old).nextAction())
+                .isInstanceOfSatisfying(PromotionAction.Wait.class, wait -> assertThat(wait.reason())
                         .contains("10.0.0.2:2181 has not taken over")
                         .contains("reconfigEnabled"));
     }
 
     @Test
     void aNewServerThatIsDownHoldsEverythingUp() {
-        List<Member> coming = List.of(
-                member(4, Condition.FOLLOWER, BOTH),
-                member(5, Condition.SILENT, config(-1)),
-                member(6, Condition.FOLLOWER, BOTH));
+        List<ObservedServer> coming = List.of(
+                member(4, ServerMode.FOLLOWER, BOTH),
+                member(5, ServerMode.SILENT, config(-1)),
+                member(6, ServerMode.FOLLOWER, BOTH));
 
         assertThat(next(coming, follow(BOTH, 1)))
                 .isInstanceOfSatisfying(
-                        Next.Wait.class, wait -> assertThat(wait.reason()).contains("10.0.0.5:2181"));
+                        PromotionAction.Wait.class, wait -> assertThat(wait.reason()).contains("10.0.0.5:2181"));
     }
 
     @Test
     void oldServersGoThatAreDownFirstAndTheLeaderLast() {
-        List<Member> old = List.of(
-                member(1, Condition.LEADER, BOTH),
-                member(2, Condition.FOLLOWER, BOTH),
-                member(3, Condition.SILENT, config(-1)));
+        List<ObservedServer> old = List.of(
+                member(1, ServerMode.LEADER, BOTH),
+                member(2, ServerMode.FOLLOWER, BOTH),
+                member(3, ServerMode.SILENT, config(-1)));
 
         assertThat(next(follow(BOTH), old)).isEqualTo(leaves(7, 3));
         assertThat(next(follow(BOTH), follow(BOTH, 1))).isEqualTo(leaves(7, 2));
@@ -74,13 +74,13 @@ class VotePromotionTest {
     @Test
     void noVoteChangesWhereTooFewOfThoseWhoVoteThenAreUp() {
         EnsembleConfig now = config(5, 1, 2, 3);
-        List<Member> old = List.of(
-                member(1, Condition.LEADER, now),
-                member(2, Condition.SILENT, config(-1)),
-                member(3, Condition.SILENT, config(-1)));
+        List<ObservedServer> old = List.of(
+                member(1, ServerMode.LEADER, now),
+                member(2, ServerMode.SILENT, config(-1)),
+                member(3, ServerMode.SILENT, config(-1)));
 
         assertThat(next(follow(now), old))
-                .isInstanceOfSatisfying(Next.Refuse.class, refuse -> assertThat(refuse.reason())
+                .isInstanceOfSatisfying(PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason())
                         .contains("[1, 2, 3, 4]")
                         .contains("2 are up"));
     }
@@ -88,13 +88,13 @@ class VotePromotionTest {
     @Test
     void itIsDoneWhenNoOldServerIsLeftThoughTheseStillFollow() {
         EnsembleConfig now = config(9, 4, 5, 6);
-        List<Member> coming = List.of(
-                member(4, Condition.FOLLOWER, now),
-                member(5, Condition.LEADER, now),
-                member(6, Condition.FOLLOWER, now));
+        List<ObservedServer> coming = List.of(
+                member(4, ServerMode.FOLLOWER, now),
+                member(5, ServerMode.LEADER, now),
+                member(6, ServerMode.FOLLOWER, now));
 
-        assertThat(new VotePromotion(coming, lines(), follow(config(8, 1, 4, 5, 6), 0)).next())
-                .isEqualTo(new Next.Promoted());
+        assertThat(new VotePromotion(coming, lines(), follow(config(8, 1, 4, 5, 6), 0)).nextAction())
+                .isEqualTo(new PromotionAction.Promoted());
     }
 
     @Test
@@ -103,15 +103,15 @@ class VotePromotionTest {
 
         assertThat(next(follow(withStranger), follow(withStranger, 1)))
                 .isInstanceOfSatisfying(
-                        Next.Refuse.class, refuse -> assertThat(refuse.reason()).contains("[9]"));
+                        PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason()).contains("[9]"));
         assertThat(next(follow(OLD), follow(config(-1), 1)))
                 .isInstanceOfSatisfying(
-                        Next.Refuse.class, refuse -> assertThat(refuse.reason()).contains("4lw.commands.whitelist"));
+                        PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason()).contains("4lw.commands.whitelist"));
     }
 
     @Test
     void whileNobodyLeadsItWaits() {
-        assertThat(next(follow(OLD), follow(OLD, 0))).isInstanceOf(Next.Wait.class);
+        assertThat(next(follow(OLD), follow(OLD, 0))).isInstanceOf(PromotionAction.Wait.class);
     }
 
     /** A world in which reconfigurations are taken over late, are asked for twice, and in which their answers get lost. */
@@ -149,11 +149,11 @@ class VotePromotionTest {
         void run() {
             for (int step = 0; step < 10_000; step++) {
                 turn();
-                Next next = new VotePromotion(members(old, taken.size()), lines(), members(0, old)).next();
-                if (next instanceof Next.Promoted) {
+                PromotionAction next = new VotePromotion(members(old, taken.size()), lines(), members(0, old)).nextAction();
+                if (next instanceof PromotionAction.Promoted) {
                     return;
                 }
-                if (next instanceof Next.Change change) {
+                if (next instanceof PromotionAction.Change change) {
                     carryOut(change);
                     // The answer was lost, and somebody else had looked at the same time.
                     carryOut(change);
@@ -183,7 +183,7 @@ class VotePromotionTest {
             taken.put(leader, config);
         }
 
-        private void carryOut(Next.Change change) {
+        private void carryOut(PromotionAction.Change change) {
             if (change.version() != config.version()) {
                 return;
             }
@@ -201,45 +201,45 @@ class VotePromotionTest {
             changes++;
         }
 
-        private List<Member> members(int after, int to) {
+        private List<ObservedServer> members(int after, int to) {
             return IntStream.rangeClosed(after + 1, to)
                     .mapToObj(id ->
                             member(id, condition(id), down.contains(id) ? config(-1) : taken.getOrDefault(id, config)))
                     .toList();
         }
 
-        private Condition condition(int id) {
+        private ServerMode condition(int id) {
             if (down.contains(id)) {
-                return Condition.SILENT;
+                return ServerMode.SILENT;
             }
-            return id == leader ? Condition.LEADER : Condition.FOLLOWER;
+            return id == leader ? ServerMode.LEADER : ServerMode.FOLLOWER;
         }
     }
 
-    private static Next leaves(long version, int id) {
-        return new Next.Change(version, Optional.empty(), Optional.of(id));
+    private static PromotionAction leaves(long version, int id) {
+        return new PromotionAction.Change(version, Optional.empty(), Optional.of(id));
     }
 
-    private static Next next(List<Member> coming, List<Member> old) {
-        return new VotePromotion(coming, lines(), old).next();
+    private static PromotionAction next(List<ObservedServer> coming, List<ObservedServer> old) {
+        return new VotePromotion(coming, lines(), old).nextAction();
     }
 
     /** The new servers. */
-    private static List<Member> follow(EnsembleConfig config) {
+    private static List<ObservedServer> follow(EnsembleConfig config) {
         return IntStream.rangeClosed(4, 6)
-                .mapToObj(id -> member(id, Condition.FOLLOWER, config))
+                .mapToObj(id -> member(id, ServerMode.FOLLOWER, config))
                 .toList();
     }
 
     /** The old servers, one of which leads. */
-    private static List<Member> follow(EnsembleConfig config, int leader) {
+    private static List<ObservedServer> follow(EnsembleConfig config, int leader) {
         return IntStream.rangeClosed(1, 3)
-                .mapToObj(id -> member(id, id == leader ? Condition.LEADER : Condition.FOLLOWER, config))
+                .mapToObj(id -> member(id, id == leader ? ServerMode.LEADER : ServerMode.FOLLOWER, config))
                 .toList();
     }
 
-    private static Member member(int id, Condition condition, EnsembleConfig config) {
-        return new Member(new PlannedServer(id, "zookeeper-" + id, "10.0.0." + id + ":2181"), condition, config);
+    private static ObservedServer member(int id, ServerMode condition, EnsembleConfig config) {
+        return new ObservedServer(new PlannedServer(id, "zookeeper-" + id, "10.0.0." + id + ":2181"), condition, config);
     }
 
     private static Map<String, String> lines() {

@@ -17,16 +17,16 @@ import io.convoy.kafka.brokers.CheckPartitionsHandler;
 import io.convoy.kafka.brokers.JoinBrokersHandler;
 import io.convoy.kafka.brokers.LeaveBrokersHandler;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.clients.BrokerBeans;
+import io.convoy.kafka.clients.BrokerMetricsReader;
 import io.convoy.kafka.clients.NameClientsHandler;
 import io.convoy.kafka.cutover.LeaveClientsHandler;
-import io.convoy.kafka.guards.ForeignZnodesGuard;
+import io.convoy.kafka.guards.ExternalZnodesGuard;
 import io.convoy.kafka.guards.GuardProbe;
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.model.ServerState;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.ZooKeeperServerState;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.sharedcluster.OldClients;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
@@ -130,11 +130,11 @@ class ZooKeeperMoveIT {
         rig = new KafkaRig(
                 SOURCE,
                 DESTINATION,
-                SharedClusterPlan.STRATEGY,
+                SharedClusterPlanBuilder.STRATEGY,
                 new KafkaMetadata(
                         Mode.ZOOKEEPER, ENSEMBLE.endpoints(), Optional.of(CHROOT), List.of(new ClusterName("views"))),
                 NEW_SERVERS);
-        ChangePlan plan = SharedClusterPlan.of("lab", rig.move());
+        ChangePlan plan = SharedClusterPlanBuilder.build("lab", rig.move());
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         steps = new LabSteps(plan, rig.cluster());
     }
@@ -158,10 +158,10 @@ class ZooKeeperMoveIT {
     void newServersObserveAndNewBrokersUseOnlyThem() {
         rig.complete(new CheckPartitionsHandler(rig.links()), steps.apply("check-partitions", CheckPartitions.class));
         steps.provide("provision-zookeeper");
-        assertThat(FourLetterCommands.allowed(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
+        assertThat(FourLetterCommands.listAllowedCommands(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
                 .as("the source has the default whitelist")
                 .containsExactly("srvr");
-        assertThat(FourLetterCommands.clients(ENSEMBLE.endpoints().get(0))).isEmpty();
+        assertThat(FourLetterCommands.readClientAddresses(ENSEMBLE.endpoints().get(0))).isEmpty();
         assertThat(rig.complete(new JoinObserversHandler(), steps.apply("join-zookeeper", JoinObservers.class)))
                 .anyMatch(line -> line.contains("no critical difference"))
                 .noneMatch(line -> line.startsWith("Other difference"));
@@ -185,9 +185,9 @@ class ZooKeeperMoveIT {
 
     private static List<String> blockers(List<Endpoint> servers, String chroot) {
         KafkaMetadata metadata = new KafkaMetadata(Mode.ZOOKEEPER, servers, Optional.of(chroot), List.of());
-        try (KafkaRig misled = new KafkaRig(SOURCE, DESTINATION, SharedClusterPlan.STRATEGY, metadata, NEW_SERVERS)) {
-            return SharedClusterPlan.objections(misled.move()).stream()
-                    .map(Objection::reason)
+        try (KafkaRig misled = new KafkaRig(SOURCE, DESTINATION, SharedClusterPlanBuilder.STRATEGY, metadata, NEW_SERVERS)) {
+            return SharedClusterPlanBuilder.findBlockers(misled.move()).stream()
+                    .map(MigrationBlocker::reason)
                     .toList();
         }
     }
@@ -247,7 +247,7 @@ class ZooKeeperMoveIT {
         witness.phase("cutover");
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
         LeaveClients step = steps.apply("cutover", LeaveClients.class);
-        BrokerBeans beans = new BrokerBeans();
+        BrokerMetricsReader beans = new BrokerMetricsReader();
         LeaveClientsHandler proof = new LeaveClientsHandler(rig.links(), beans);
 
         rig.until(proof, step, says("of group witness at 127.0.0.1, running since before the cutover"));
@@ -303,7 +303,7 @@ class ZooKeeperMoveIT {
 
         assertThat(evidence).anyMatch(line -> line.contains("separate ensemble"));
         assertThat(NEW_SERVERS).allSatisfy(server -> {
-            assertThat(FourLetterCommands.state(server).votes()).isTrue();
+            assertThat(FourLetterCommands.readState(server).isVoting()).isTrue();
             assertThat(znodes(List.of(server), MISSED_BY_THE_ANCHOR)).isOne();
             assertThat(znodes(List.of(server), MISSED_BY_ANOTHER)).isOne();
         });
@@ -313,9 +313,9 @@ class ZooKeeperMoveIT {
     @Order(9)
     void whatBelongsToTheNeighbourIsDeletedOnTheCopyOnly() {
         witness.phase("clean");
-        GuardProbe guard = new GuardProbe(steps.plan(), rig.cluster(), JsonNotes.empty(), new ForeignZnodesGuard());
-        try (MetadataTree tree = MetadataTree.of(NEW_SERVERS)) {
-            tree.put("/only-here");
+        GuardProbe guard = new GuardProbe(steps.plan(), rig.cluster(), JsonNotes.empty(), new ExternalZnodesGuard());
+        try (ZnodeClient tree = ZnodeClient.connect(NEW_SERVERS)) {
+            tree.createEphemeral("/only-here");
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(guard.listObjections("clean-zookeeper", RunState.Direction.FORWARD))
                             .containsExactly("znode:/only-here"));
@@ -343,8 +343,8 @@ class ZooKeeperMoveIT {
     void theOldEnsembleSaysThatItWouldNotHandItsVotesOver(@TempDir Path folder) throws IOException {
         Path login = Files.writeString(folder.resolve("login"), "super:never-to-be-seen");
 
-        try (EnsembleAdmin admin = EnsembleAdmin.of(ENSEMBLE.endpoints(), new SecretReference("file:" + login))) {
-            assertThat(admin.objection()).hasValueSatisfying(objection -> assertThat(objection.reason())
+        try (EnsembleAdmin admin = EnsembleAdmin.connect(ENSEMBLE.endpoints(), new SecretReference("file:" + login))) {
+            assertThat(admin.checkReconfigurationAllowed()).hasValueSatisfying(objection -> assertThat(objection.reason())
                     .contains("does not allow reconfiguration"));
         }
     }
@@ -357,7 +357,7 @@ class ZooKeeperMoveIT {
 
     private static long stopped() {
         return NEW_SERVERS.stream()
-                .filter(server -> FourLetterCommands.state(server).is(ServerState.Condition.SILENT))
+                .filter(server -> FourLetterCommands.readState(server).hasMode(ZooKeeperServerState.ServerMode.SILENT))
                 .count();
     }
 
@@ -379,9 +379,9 @@ class ZooKeeperMoveIT {
     }
 
     private static int znodes(List<Endpoint> servers, String path) {
-        try (MetadataTree tree = MetadataTree.of(servers)) {
+        try (ZnodeClient tree = ZnodeClient.connect(servers)) {
             tree.sync();
-            return tree.count(path);
+            return tree.countZnodes(path);
         }
     }
 }

@@ -15,15 +15,15 @@ import io.convoy.inventory.model.KafkaMetadata.Mode;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.BrokerFile;
-import io.convoy.kafka.model.MovingNodes;
-import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.BrokerConfiguration;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
-import io.convoy.kafka.zookeeper.VotePromotion.Next.Change;
+import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction.Change;
 import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicOrder;
 import io.convoy.lab.nodes.KafkaLayout;
@@ -98,7 +98,7 @@ class ZooKeeperPromotionIT {
                         DigestAuthenticationProvider.generateDigest(SUPER)));
         TestLab.lab().zookeeper(ensemble.cluster(), ensemble.orders()).start();
         rig = rig(Optional.of(secret("right", SUPER)));
-        steps = new LabSteps(SharedClusterPlan.of("lab", move(rig)), rig.cluster());
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", move(rig)), rig.cluster());
     }
 
     @AfterAll
@@ -117,7 +117,7 @@ class ZooKeeperPromotionIT {
         return new KafkaRig(
                 SOURCE,
                 DESTINATION,
-                SharedClusterPlan.STRATEGY,
+                SharedClusterPlanBuilder.STRATEGY,
                 new KafkaMetadata(Mode.ZOOKEEPER, ensemble.endpoints(), Optional.of(CHROOT), List.of(), credentials),
                 NEW_SERVERS);
     }
@@ -130,18 +130,18 @@ class ZooKeeperPromotionIT {
     /** As planned without a look at brokers: those that go are not needed here. */
     private static SharedClusterMigration move(KafkaRig rig) {
         return new SharedClusterMigration(
-                MovingNodes.of(rig.cluster()),
+                MigrationNodes.of(rig.cluster()),
                 Optional.empty(),
                 Optional.empty(),
-                MetadataLook.at(rig.cluster()),
-                BrokerFile.UNSEEN,
+                EnsembleReader.readMigration(rig.cluster()),
+                BrokerConfiguration.UNKNOWN,
                 Traffic.UNKNOWN);
     }
 
     @Test
     @Order(1)
     void thePlanHandsVotesOverOnlyWhereZooKeeperKnowsTheSuperUserAndForksElsewhere() throws Exception {
-        long before = FourLetterCommands.membership(ensemble.endpoints().get(0)).version();
+        long before = FourLetterCommands.readMembership(ensemble.endpoints().get(0)).version();
         assertThat(objections(rig(Optional.of(secret("right", SUPER))))).isEmpty();
         assertThat(objections(rig(Optional.of(secret("wrong", "super:wrong-word")))))
                 .singleElement()
@@ -154,17 +154,17 @@ class ZooKeeperPromotionIT {
                 .contains("NOBODY_HAS_SET_THIS");
         assertThat(tags(rig)).contains("promote-metadata", "leave-servers").doesNotContain("fork-metadata");
         assertThat(tags(rig(Optional.empty()))).contains("fork-metadata").doesNotContain("promote-metadata");
-        assertThat(FourLetterCommands.membership(ensemble.endpoints().get(0)).version())
+        assertThat(FourLetterCommands.readMembership(ensemble.endpoints().get(0)).version())
                 .as("planning changes nothing")
                 .isEqualTo(before);
     }
 
-    private static List<Objection> objections(KafkaRig rig) {
-        return MetadataLook.at(rig.cluster()).orElseThrow().promotion().objections();
+    private static List<MigrationBlocker> objections(KafkaRig rig) {
+        return EnsembleReader.readMigration(rig.cluster()).orElseThrow().promotion().blockers();
     }
 
     private static List<String> tags(KafkaRig rig) {
-        return SharedClusterPlan.of("lab", move(rig)).steps().stream()
+        return SharedClusterPlanBuilder.build("lab", move(rig)).steps().stream()
                 .map(step -> step.apply().tag())
                 .toList();
     }
@@ -203,7 +203,7 @@ class ZooKeeperPromotionIT {
                 .containsExactlyInAnyOrder(1, 2, 3)
                 .endsWith(leader);
         assertThat(NEW_SERVERS).allSatisfy(server -> assertThat(
-                        FourLetterCommands.membership(server).voters())
+                        FourLetterCommands.readMembership(server).voters())
                 .containsExactly(4, 5, 6));
         assertThat(brokersSession()).isEqualTo(session);
     }
@@ -236,7 +236,7 @@ class ZooKeeperPromotionIT {
         private void carryOutAndDie(Change change, List<Endpoint> servers, SecretReference credentials) {
             asked.add(change);
             try {
-                PromoteMetadataHandler.reconfigure(change, servers, credentials);
+                PromoteMetadataHandler.reconfigureAsSuperuser(change, servers, credentials);
             } catch (UnreachableKafkaException e) {
                 // As the leader answers when it gives up its vote.
             }
@@ -275,7 +275,7 @@ class ZooKeeperPromotionIT {
                 .contains("still run"));
         // Each joins the new leader anew after the last reconfiguration, in its own time.
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        SeparationProof.standing(step.servers(), List.of()).doubts())
+                        SeparationProbe.readEnsembleState(step.servers(), List.of()).findProblems())
                 .anyMatch(doubt -> doubt.contains("zk_synced_non_voting_followers=3")));
     }
 
@@ -296,7 +296,7 @@ class ZooKeeperPromotionIT {
 
     private static int leader(List<PlannedServer> servers) {
         return servers.stream()
-                .filter(server -> FourLetterCommands.state(server.parsedEndpoint()).is(Condition.LEADER))
+                .filter(server -> FourLetterCommands.readState(server.parsedEndpoint()).hasMode(ServerMode.LEADER))
                 .findFirst()
                 .orElseThrow()
                 .id();

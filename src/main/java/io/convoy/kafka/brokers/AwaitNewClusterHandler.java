@@ -1,0 +1,82 @@
+package io.convoy.kafka.brokers;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.BrokerConfiguration;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.plan.model.TwoClusterStep.FoundCluster;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Waits for the brokers of a new cluster, and checks the cluster's id and their settings before any topic is created.
+ */
+@Singleton
+public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
+
+    /** The settings for which plans of earlier releases chose their own values without recording them in this step. */
+    private static final Set<String> ORDERED_BY_EARLIER_RELEASES = Set.of(
+            "auto.create.topics.enable",
+            "default.replication.factor",
+            "min.insync.replicas",
+            "offsets.topic.replication.factor",
+            "transaction.state.log.min.isr",
+            "transaction.state.log.replication.factor");
+
+    private final KafkaConnections connections;
+
+    public AwaitNewClusterHandler(KafkaConnections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public Class<FoundCluster> stepType() {
+        return FoundCluster.class;
+    }
+
+    @Override
+    public Outcome advance(FoundCluster step, StepContext context) {
+        TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
+        LiveBrokers liveBrokers = destination.readLiveBrokers();
+        if (!liveBrokers.clusterId().equals(step.clusterId())) {
+            return Outcome.giveUp("At the addresses of " + step.datacenter() + " the cluster " + liveBrokers.clusterId()
+                    + " answers, and " + step.clusterId()
+                    + " was expected there: delete the nodes with their storage and create them again");
+        }
+        NewBrokerCheck check = new NewBrokerCheck(
+                step.datacenter(), step.brokers(), step.settings().orElse(Map.of()));
+        return check.awaitRegistration(liveBrokers)
+                .orElseGet(() -> compareSettings(step, context.cluster(), destination.readBrokerFiles(check.brokerIds())));
+    }
+
+    private Outcome compareSettings(FoundCluster step, Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerFiles) {
+        TopicAndGroupAdmin source =
+                connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name());
+        List<BrokerId> referenceBroker = source.readLiveBrokers().ids().stream()
+                .sorted()
+                .limit(1)
+                .map(BrokerId::new)
+                .toList();
+        Map<String, String> plannedSettings = step.settings().orElseGet(() -> plannedByEarlierRelease(cluster, newBrokerFiles));
+        return new NewBrokerCheck(step.datacenter(), step.brokers(), plannedSettings)
+                .compareSettings(cluster, step.clusterId(), source.readBrokerFiles(referenceBroker), newBrokerFiles);
+    }
+
+    private static Map<String, String> plannedByEarlierRelease(Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerFiles) {
+        Map<String, String> plannedSettings =
+                new TreeMap<>(BrokerConfiguration.ofFirstBroker(newBrokerFiles).runtime().effective());
+        plannedSettings.keySet().retainAll(ORDERED_BY_EARLIER_RELEASES);
+        plannedSettings.putAll(Provisioning.of(cluster).serverSettings());
+        return plannedSettings;
+    }
+}

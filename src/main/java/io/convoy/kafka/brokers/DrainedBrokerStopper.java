@@ -1,0 +1,70 @@
+package io.convoy.kafka.brokers;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.ProvisionerSelector;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Ensures that drained brokers stay empty until they are deleted.
+ *
+ * <p>A running broker may receive a new partition and its records just after the last check, so it is stopped and
+ * checked again before its disk is deleted. KRaft assigns replicas even to a stopped broker, until the broker is
+ * unregistered.
+ */
+record DrainedBrokerStopper(ProvisionerSelector provisioners) {
+
+    private static final Duration POLL_DELAY = Duration.ofMillis(500);
+    private static final Duration OPERATOR_POLL_DELAY = Duration.ofSeconds(2);
+
+    /**
+     * Asks the provisioner to stop the brokers that the cluster still considers alive. Returns the outcome to report,
+     * or empty if there are none.
+     */
+    Optional<Outcome> stopBrokers(Cluster cluster, List<NodeOrder> runningBrokers) {
+        List<String> details = new ArrayList<>();
+        List<String> instructions = new ArrayList<>();
+        for (NodeOrder broker : runningBrokers) {
+            ProvisionState state = provisioners.provisionerFor(cluster).stop(broker);
+            if (state instanceof ProvisionState.Failed failed) {
+                return Optional.of(Outcome.retry(broker.node() + ": " + failed.reason()));
+            }
+            if (state instanceof ProvisionState.ActionRequired action) {
+                instructions.add(action.instruction());
+            }
+            details.add(broker.node() + ": " + describeState(state));
+        }
+        String summary = "Brokers stop, and keep their disks until this step is done. " + String.join("; ", details);
+        if (!instructions.isEmpty()) {
+            return Optional.of(Outcome.NeedsOperator.of(summary, instructions, OPERATOR_POLL_DELAY));
+        }
+        return details.isEmpty() ? Optional.empty() : Optional.of(Outcome.waiting(summary, POLL_DELAY));
+    }
+
+    private static String describeState(ProvisionState state) {
+        if (state instanceof ProvisionState.Underway underway
+                && !underway.detail().isEmpty()) {
+            return underway.detail();
+        }
+        return state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent
+                ? "has stopped, but is still registered"
+                : "still runs";
+    }
+
+    /** Returns the leaving brokers that can be unregistered, because they are down and have no replicas. */
+    static List<BrokerId> findStoppedAndEmpty(Set<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {
+        return leavingIds.stream()
+                .filter(id -> liveBrokers.findBroker(id).isEmpty())
+                .map(BrokerId::new)
+                .filter(broker -> !replicaHolders.contains(broker))
+                .toList();
+    }
+}

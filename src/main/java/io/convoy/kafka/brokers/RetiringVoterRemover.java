@@ -1,0 +1,82 @@
+package io.convoy.kafka.brokers;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.LiveCluster;
+import io.convoy.kafka.client.Quorum;
+import io.convoy.kafka.client.Quorum.QuorumReplica;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.ProvisionerSelector;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes controllers that are about to be deleted from the quorum's voters, one at a time and the active controller
+ * last.
+ *
+ * <p>Each controller is stopped first, keeping its disk, and is removed afterwards. A running one would rejoin if
+ * {@code controller.quorum.auto.join.enable} is set. Also, a combined broker that has given up the leadership no longer
+ * finds a controller, so that requests through it hang.
+ */
+record RetiringVoterRemover(ProvisionerSelector provisioners) {
+
+    private static final Duration POLL_DELAY = Duration.ofMillis(500);
+    private static final Duration BLOCKED_POLL_DELAY = Duration.ofSeconds(2);
+
+    /**
+     * Advances the removal of the next voter among these nodes. Returns the outcome to report, or empty if none of them
+     * is a voter.
+     */
+    Optional<Outcome> removeNextVoter(Collection<Integer> retiringIds, LiveCluster liveCluster, RetireNodes step, StepContext context) {
+        return liveCluster.readQuorum().flatMap(quorum -> quorum.findNextVoterToRemove(retiringIds::contains)
+                .map(voter ->
+                        stopAndRemoveVoter(voter, quorum, liveCluster, findNodeOrder(voter, step, context), provisioners.provisionerFor(context.cluster()))));
+    }
+
+    private static Optional<NodeOrder> findNodeOrder(QuorumReplica voter, RetireNodes step, StepContext context) {
+        return step.nodes().stream()
+                .filter(node -> node.number().equals(Optional.of(voter.id())))
+                .map(node -> NodeOrder.of(context.cluster(), step, node))
+                .findFirst();
+    }
+
+    private static Outcome stopAndRemoveVoter(
+            QuorumReplica voter, Quorum quorum, LiveCluster liveCluster, Optional<NodeOrder> order, Provisioner provisioner) {
+        if (!quorum.canRemoveVoter(voter.id())) {
+            return Outcome.waiting(
+                    "Controller " + voter.id() + " has a vote, and without it too few of the voters "
+                            + quorum.voterIds() + " are up: " + quorum.lagging()
+                            + " lag or are down. It is not deleted",
+                    BLOCKED_POLL_DELAY);
+        }
+        Optional<Outcome> pendingOutcome = order.filter(node -> quorum.canStopVoter(voter.id()))
+                .flatMap(node -> awaitStop(voter.id(), provisioner.stop(node)));
+        if (pendingOutcome.isPresent()) {
+            return pendingOutcome.get();
+        }
+        liveCluster.removeVoter(voter);
+        return Outcome.waiting("Controller " + voter.id() + " loses its vote", POLL_DELAY);
+    }
+
+    /** Returns the outcome while the controller still runs; empty once it has stopped. */
+    static Optional<Outcome> awaitStop(int id, ProvisionState state) {
+        String summary = "Controller " + id + " stops, before it loses its vote";
+        if (state instanceof ProvisionState.ActionRequired action) {
+            return Optional.of(Outcome.NeedsOperator.of(
+                    "Controller " + id + " must stop before it loses its vote", List.of(action.instruction()), BLOCKED_POLL_DELAY));
+        }
+        if (state instanceof ProvisionState.Failed failed) {
+            return Optional.of(Outcome.retry("Controller " + id + " was not stopped: " + failed.reason()));
+        }
+        if (state instanceof ProvisionState.Underway underway) {
+            return Optional.of(
+                    Outcome.waiting(summary + (underway.detail().isEmpty() ? "" : ": " + underway.detail()), POLL_DELAY));
+        }
+        return state instanceof ProvisionState.Present ? Optional.of(Outcome.waiting(summary, POLL_DELAY)) : Optional.empty();
+    }
+}

@@ -1,0 +1,63 @@
+package io.convoy.kafka.client;
+
+import io.convoy.kafka.model.NonConsumerGroup;
+import io.convoy.kafka.model.NonConsumerGroup.GroupKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/**
+ * Reads a cluster's groups: consumer groups of both the classic and the newer protocol, share groups and streams
+ * groups.
+ */
+public final class GroupReader {
+
+    private static final Set<GroupState> INACTIVE_STATES = Set.of(GroupState.EMPTY, GroupState.DEAD);
+
+    private GroupReader() {}
+
+    public static Map<String, ConsumerGroupDescription> describeConsumerGroups(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+        var listing = admin.listGroups(ListGroupsOptions.forConsumerGroups()).all();
+        List<String> names = awaiter.await(listing, "listing groups").stream()
+                .map(GroupListing::groupId)
+                .toList();
+        // A login with Describe on the cluster can list all groups. Awaiting each group separately lets the error name
+        // the one that it may not describe.
+        Map<String, ConsumerGroupDescription> descriptions = new TreeMap<>();
+        new TreeMap<>(admin.describeConsumerGroups(names).describedGroups())
+                .forEach((name, group) -> descriptions.put(name, awaiter.await(group, "describing group " + name)));
+        return descriptions;
+    }
+
+    /** Lists the share and streams groups; empty before Kafka 4, which has none. */
+    static List<NonConsumerGroup> listOtherGroups(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+        ListGroupsOptions options = new ListGroupsOptions().withTypes(Set.of(GroupType.SHARE, GroupType.STREAMS));
+        try {
+            return awaiter.await(admin.listGroups(options).all(), "listing share and streams groups").stream()
+                    .map(GroupReader::toOtherGroup)
+                    .sorted(Comparator.comparing(NonConsumerGroup::name))
+                    .toList();
+        } catch (UnreachableKafkaException e) {
+            if (e.getCause() instanceof UnsupportedVersionException) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private static NonConsumerGroup toOtherGroup(GroupListing group) {
+        boolean isShareGroup = group.type().equals(Optional.of(GroupType.SHARE));
+        boolean isEmpty = group.groupState().filter(INACTIVE_STATES::contains).isPresent();
+        return new NonConsumerGroup(group.groupId(), isShareGroup ? GroupKind.SHARE : GroupKind.STREAMS, !isEmpty);
+    }
+}

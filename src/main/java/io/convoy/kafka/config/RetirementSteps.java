@@ -1,0 +1,78 @@
+package io.convoy.kafka.config;
+
+import io.convoy.kafka.model.BrokerConfiguration;
+import io.convoy.kafka.model.KafkaView;
+import io.convoy.kafka.model.Listener;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.PlannedNode;
+import io.convoy.provision.NodePorts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Creates the steps that delete Kafka nodes. Each step lists the ports that a provisioner probes to see whether a node
+ * still runs.
+ */
+public final class RetirementSteps {
+
+    private RetirementSteps() {}
+
+    /** Creates the step that deletes the nodes that the given step provisioned. */
+    public static RetireNodes undoProvisioning(ProvisionNodes step) {
+        Map<String, Integer> ports = new TreeMap<>();
+        step.nodes().forEach(node -> ports.putAll(NodePorts.findConfiguredPorts(step.software(), step.settingsOf(node))));
+        return new RetireNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Optional.of(ports));
+    }
+
+    /**
+     * Creates the step that deletes a whole second cluster. The step lists its nodes without ids, so that it does not
+     * wait for their replicas to move.
+     */
+    public static RetireNodes ofSecondCluster(ProvisionNodes step, List<PlannedNode> nodesWithoutIds) {
+        return new RetireNodes(
+                step.datacenter(),
+                step.software(),
+                step.version(),
+                nodesWithoutIds,
+                undoProvisioning(step).ports());
+    }
+
+    /**
+     * Creates the step that deletes the old brokers. If the brokers use different ports, the step lists none and the
+     * inventory's contact points supply them.
+     */
+    public static RetireNodes ofOldBrokers(
+            MigrationNodes migrationNodes, List<PlannedNode> nodes, BrokerConfiguration source, Optional<KafkaView> view) {
+        long distinctPorts = view.stream()
+                .flatMap(state -> state.brokers().stream())
+                .map(KafkaView.LiveBroker::port)
+                .distinct()
+                .count();
+        Map<String, Integer> ports = distinctPorts == 1 ? toPortsByName(source.boundListeners()) : new TreeMap<>();
+        if (!ports.isEmpty() && !ports.containsValue(migrationNodes.clientPort())) {
+            // Convoy reaches the brokers through a mapped port.
+            ports.put(NodePorts.CLIENT, migrationNodes.clientPort());
+        }
+        return ofOldNodes(migrationNodes, nodes, ports);
+    }
+
+    /** Creates the step that deletes the old dedicated controllers. */
+    public static RetireNodes ofOldControllers(MigrationNodes migrationNodes, List<PlannedNode> nodes, List<Listener> listeners) {
+        return ofOldNodes(migrationNodes, nodes, toPortsByName(listeners));
+    }
+
+    private static RetireNodes ofOldNodes(MigrationNodes migrationNodes, List<PlannedNode> nodes, Map<String, Integer> ports) {
+        return new RetireNodes(
+                migrationNodes.source().name(), BrokerTemplate.SOFTWARE, migrationNodes.cluster().version(), nodes, Optional.of(ports));
+    }
+
+    private static Map<String, Integer> toPortsByName(List<Listener> listeners) {
+        Map<String, Integer> ports = new TreeMap<>();
+        listeners.forEach(listener -> ports.put(listener.name(), listener.port()));
+        return ports;
+    }
+}

@@ -1,0 +1,30 @@
+package io.convoy.kafka.config;
+
+import io.convoy.plan.model.PlannedNode;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Chooses the nodes that vote in a KRaft quorum. */
+public final class VoterSelector {
+
+    /** Five voters tolerate two failures. More voters only slow down every metadata change. */
+    public static final int MAX_VOTERS = 5;
+
+    private VoterSelector() {}
+
+    /** Returns at most {@code maxVoters} nodes, spread evenly over the racks, in their original order. */
+    public static List<PlannedNode> selectVoters(List<PlannedNode> nodes, int maxVoters) {
+        Map<String, Integer> countByRack = new HashMap<>();
+        Map<PlannedNode, Integer> positionInRack = new HashMap<>();
+        nodes.forEach(node -> positionInRack.put(node, countByRack.merge(node.rack(), 1, Integer::sum)));
+        Set<PlannedNode> selected = nodes.stream()
+                .sorted(Comparator.comparing(node -> positionInRack.getOrDefault(node, 0)))
+                .limit(maxVoters)
+                .collect(Collectors.toSet());
+        return nodes.stream().filter(selected::contains).toList();
+    }
+}

@@ -1,0 +1,108 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.ProvisionerSelector;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Repeats a guard's proof while all brokers of a cluster are deleted, which eventually makes the cluster unreadable.
+ *
+ * <ol>
+ * <li>The first successful proof is stored together with the running nodes, one poll before the step may act.
+ * <li>Every later poll repeats the proof, also while an operator stops the nodes by hand. An objection discards the
+ * stored proof.
+ * <li>A failed read is tolerated only if a proof is stored and a node that was running then has since stopped.
+ * </ol>
+ */
+record ClusterTeardownCheck(ProvisionerSelector provisioners) {
+
+    private static final Duration IMMEDIATE_RECHECK = Duration.ofMillis(100);
+
+    /**
+     * How long an unused proof stays valid; long enough for another instance to take over after a crash. A run that was
+     * paused for longer has not begun to stop nodes.
+     */
+    private static final Duration UNUSED_PROOF_LIFETIME = Duration.ofMinutes(10);
+
+    /**
+     * The latest successful proof.
+     *
+     * @param wasUsed whether the step has been allowed to act on it
+     */
+    record StoredProof(List<String> runningNodes, Instant at, boolean wasUsed) {}
+
+    /**
+     * Runs the proof, and returns the outcome that holds the step back, or empty if the step may act.
+     *
+     * @param mayHoldData false if the brokers were never seen to form a cluster; they are then deleted even if they
+     *     cannot be read
+     */
+    Optional<Outcome> check(
+            RetireNodes step, boolean mayHoldData, StepContext context, Supplier<Optional<Outcome>> proof) {
+        Map<String, ProvisionState> states = new TreeMap<>();
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
+        step.nodes()
+                .forEach(
+                        node -> states.put(node.name(), provisioner.look(NodeOrder.of(context.cluster(), step, node))));
+        if (states.values().stream().allMatch(ProvisionState.Absent.class::isInstance)) {
+            return Optional.empty();
+        }
+        List<String> runningNodeNames = states.entrySet().stream()
+                .filter(node -> !isDown(node.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        String key = "kafka/teardown/" + step.datacenter();
+        Optional<StoredProof> stored = context.notes().find(key, StoredProof.class);
+        Optional<StoredProof> proofInUse = stored.filter(storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
+                .filter(storedProof ->
+                        storedProof.wasUsed() || context.now().isBefore(storedProof.at().plus(UNUSED_PROOF_LIFETIME)));
+        proofInUse.ifPresent(storedProof -> context.notes().put(key, new StoredProof(storedProof.runningNodes(), storedProof.at(), true)));
+        boolean toleratesFailure = proofInUse.isPresent() || !mayHoldData;
+        if (toleratesFailure && runningNodeNames.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Outcome> obstacle;
+        try {
+            obstacle = proof.get();
+        } catch (UnreachableKafkaException e) {
+            if (toleratesFailure) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        if (obstacle.isPresent()) {
+            context.notes().remove(key);
+            return obstacle;
+        }
+        context.notes()
+                .put(
+                        key,
+                        new StoredProof(proofInUse.map(StoredProof::runningNodes).orElse(runningNodeNames), context.now(), stored.isPresent()));
+        return stored.isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        Outcome.waiting("The proof for " + step.datacenter() + " holds and is being stored", IMMEDIATE_RECHECK));
+    }
+
+    /**
+     * Returns whether the node is known not to be running. A provisioner failure does not count, because it reveals
+     * nothing about the node.
+     */
+    private static boolean isDown(ProvisionState state) {
+        return state instanceof ProvisionState.Absent
+                || state instanceof ProvisionState.Stopped
+                || state instanceof ProvisionState.Underway;
+    }
+}

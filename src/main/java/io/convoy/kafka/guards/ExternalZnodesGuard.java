@@ -1,0 +1,80 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.zookeeper.ExternalZnodes;
+import io.convoy.plan.model.KafkaStep.CleanMetadata;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Allows the znodes of other applications to be deleted from a forked ensemble only while the old ensemble still has
+ * the same paths.
+ */
+@Singleton
+public final class ExternalZnodesGuard implements DeletionGuard {
+
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(3);
+
+    private final Function<CleanMetadata, Map<String, Boolean>> findOriginals;
+
+    @Inject
+    public ExternalZnodesGuard() {
+        this(ExternalZnodes::findOriginals);
+    }
+
+    ExternalZnodesGuard(Function<CleanMetadata, Map<String, Boolean>> findOriginals) {
+        this.findOriginals = findOriginals;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return step instanceof CleanMetadata clean
+                ? Optional.of(StepObjection.loss(
+                        "znodes",
+                        "other-users",
+                        "Every znode of the new ensemble that does not belong to the Kafka cluster at "
+                                + clean.chroot()))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        Map<String, Boolean> existsInOldEnsemble = new TreeMap<>(findOriginals.apply((CleanMetadata) step));
+        if (!existsInOldEnsemble.isEmpty()) {
+            context.notes()
+                    .putMeasurement(
+                            "kafka/foreign-znodes",
+                            new Measurement(
+                                    "Paths of other users in the new ZooKeeper ensemble, before their deletion",
+                                    context.now(),
+                                    "Each path was looked up in the old ensemble.",
+                                    List.of("path", "in the old ensemble"),
+                                    existsInOldEnsemble.entrySet().stream()
+                                            .map(path -> List.of(path.getKey(), path.getValue() ? "yes" : "no"))
+                                            .toList(),
+                                    List.of("The znodes below these paths were not compared.")));
+        }
+        List<StepObjection> losses = existsInOldEnsemble.entrySet().stream()
+                .filter(path -> !path.getValue())
+                .map(path -> StepObjection.loss("znode", path.getKey(), "Only the new ensemble has this path"))
+                .toList();
+        return StepObjections.raise(
+                context,
+                "No znode is deleted, because some have no original in the old ensemble. Move or delete them.",
+                losses,
+                RECHECK_INTERVAL);
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.kafka.managed;
+
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.Finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Produces plan findings for a cluster whose brokers are run by a managed service or by Strimzi. */
+public final class ManagedServiceFindings {
+
+    private ManagedServiceFindings() {}
+
+    /** Returns the reasons why new brokers cannot join the cluster; empty for a self-managed cluster. */
+    public static List<Finding> forSharedCluster(ServiceIndicators indicators) {
+        List<Finding> findings = new ArrayList<>();
+        ManagedService.detect(indicators).ifPresent(service -> {
+            findings.add(new Finding(
+                    Severity.BLOCKER,
+                    "brokers",
+                    service.describeJoinRestriction() + ".",
+                    "Set target.strategy to kafka-mirror-maker or kafka-drain-out: they move topics and clients to a"
+                            + " cluster of your own."));
+            if (service == ManagedService.STRIMZI) {
+                findings.addAll(StrimziFindings.forSharedCluster(indicators));
+            }
+        });
+        return findings;
+    }
+
+    /** Returns the warnings that apply when clients move from this cluster to a separate one. */
+    public static List<Finding> forTwoClusters(ServiceIndicators indicators) {
+        return ManagedService.detect(indicators)
+                .filter(ManagedService.STRIMZI::equals)
+                .map(service -> StrimziFindings.forTwoClusters())
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,57 @@
+package io.convoy.kafka.partitions;
+
+import io.convoy.execution.latency.LatencyStore;
+import io.convoy.execution.latency.LatencyStore.LatencySample;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.model.KafkaView;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Reports producer latency from two sources: Convoy's canary, and the brokers' JMX metrics for all other producers,
+ * which are sampled once a minute.
+ */
+@Singleton
+final class MeasuredProducerLatency implements ProducerLatency {
+
+    private static final Duration MAX_SAMPLE_AGE = Duration.ofMinutes(3);
+
+    private final CanaryRegistry canaries;
+    private final LatencyStore latencyStore;
+
+    MeasuredProducerLatency(CanaryRegistry canaries, LatencyStore latencyStore) {
+        this.canaries = canaries;
+        this.latencyStore = latencyStore;
+    }
+
+    @Override
+    public LatencyReading readLatency(Cluster cluster, KafkaView view) {
+        return canaries.readLatency(cluster, view);
+    }
+
+    @Override
+    public boolean hasRisen(StepContext context) {
+        return latencyStore
+                .findLatest(context.run())
+                .flatMap(latest -> latencyStore.findFirst(context.run()).map(first -> hasRisen(first, latest, context.now())))
+                .orElse(false);
+    }
+
+    /**
+     * Returns whether a recent p99 latency exceeds the tolerated wait and is more than twice the first sample's.
+     * Slowing the migration does not help a cluster that was already this slow.
+     */
+    static boolean hasRisen(LatencySample first, LatencySample latest, Instant now) {
+        Duration p99 = latest.latency().p99();
+        return latest.at().plus(MAX_SAMPLE_AGE).isAfter(now)
+                && p99.compareTo(ReassignmentConcurrency.MAX_TOLERATED_WAIT) > 0
+                && p99.compareTo(first.latency().p99().multipliedBy(2)) > 0;
+    }
+
+    @Override
+    public void stopMeasuring(Cluster cluster) {
+        canaries.stopMeasuring(cluster);
+    }
+}

@@ -1,0 +1,115 @@
+package io.convoy.kafka.partitions;
+
+import io.convoy.base.RunId;
+import io.convoy.execution.run.Outcome;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.KafkaView;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tracks, in memory, since when the brokers of a migration have been down. An instance that takes over a run starts
+ * counting again.
+ *
+ * @param gracePeriod the time after which the migration continues without a missing broker
+ */
+record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Instant>> missingSince) {
+
+    /**
+     * A broker may spend minutes recovering its logs after a crash. Copying its replicas elsewhere during that time
+     * would be wasted.
+     */
+    private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofMinutes(15);
+
+    MissingBrokerTracker() {
+        this(DEFAULT_GRACE_PERIOD);
+    }
+
+    MissingBrokerTracker(Duration gracePeriod) {
+        this(gracePeriod, new ConcurrentHashMap<>());
+    }
+
+    /** Records which of the step's brokers are down in this snapshot, and returns their status. */
+    MissingBrokerStatus update(RunId run, MovePartitions step, KafkaView view, Instant now) {
+        Map<BrokerId, Instant> previous = missingSince.getOrDefault(run, Map.of());
+        Map<BrokerId, Instant> current = new HashMap<>();
+        Set<BrokerId> idleBrokers = new HashSet<>();
+        Stream.concat(step.source().stream(), step.destination().stream())
+                .filter(id -> view.findBroker(id).isEmpty())
+                .map(BrokerId::new)
+                .forEach(id -> {
+                    if (step.destination().contains(id.value()) || view.countReplicasOn(id) > 0) {
+                        current.put(id, previous.getOrDefault(id, now));
+                    } else {
+                        idleBrokers.add(id);
+                    }
+                });
+        if (current.isEmpty()) {
+            missingSince.remove(run);
+        } else {
+            missingSince.put(run, current);
+        }
+        return new MissingBrokerStatus(current, idleBrokers, gracePeriod, now);
+    }
+
+    /**
+     * The brokers of a migration that are down.
+     *
+     * @param missingSince the time at which each needed broker was first seen to be down
+     * @param idleBrokers the brokers that are down but not needed, because they hold no replica and will receive none
+     */
+    record MissingBrokerStatus(Map<BrokerId, Instant> missingSince, Set<BrokerId> idleBrokers, Duration gracePeriod, Instant now) {
+
+        MissingBrokerStatus {
+            missingSince = new TreeMap<>(missingSince);
+        }
+
+        /** Returns a status in which these brokers count as lost at once, because they were stopped on purpose. */
+        MissingBrokerStatus markAsLost(Collection<Integer> stoppedBrokers) {
+            Map<BrokerId, Instant> backdated = new HashMap<>(missingSince);
+            stoppedBrokers.forEach(id -> backdated.replace(new BrokerId(id), now.minus(gracePeriod)));
+            return new MissingBrokerStatus(backdated, idleBrokers, gracePeriod, now);
+        }
+
+        /** Returns the lost and the idle brokers, which the reassignment leaves out. */
+        Set<BrokerId> excludedBrokers() {
+            return Stream.concat(lostBrokers().stream(), idleBrokers.stream()).collect(Collectors.toSet());
+        }
+
+        /** Returns the needed brokers whose grace period has expired. The migration continues without them. */
+        Set<BrokerId> lostBrokers() {
+            return missingSince.keySet().stream().filter(this::isLost).collect(Collectors.toSet());
+        }
+
+        /** Returns the needed brokers that are still within their grace period. */
+        Set<BrokerId> awaitedBrokers() {
+            return missingSince.keySet().stream().filter(broker -> !isLost(broker)).collect(Collectors.toSet());
+        }
+
+        /** Adds the excluded brokers to the evidence of a completed step. */
+        Outcome addEvidence(Outcome outcome) {
+            if (!(outcome instanceof Outcome.Done done) || excludedBrokers().isEmpty()) {
+                return outcome;
+            }
+            List<String> evidence = new ArrayList<>(done.evidence());
+            evidence.add("Brokers " + excludedBrokers() + " are down, and the move ended without them");
+            return new Outcome.Done(evidence);
+        }
+
+        private boolean isLost(BrokerId broker) {
+            return Duration.between(missingSince.getOrDefault(broker, now), now).compareTo(gracePeriod) >= 0;
+        }
+    }
+}

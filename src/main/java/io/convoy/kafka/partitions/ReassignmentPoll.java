@@ -1,0 +1,178 @@
+package io.convoy.kafka.partitions;
+
+import io.convoy.base.DurationText;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Progress;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepMemory;
+import io.convoy.kafka.acls.AclReader;
+import io.convoy.kafka.acls.LoginRights;
+import io.convoy.kafka.acls.TopicVisibility;
+import io.convoy.kafka.client.LiveCluster;
+import io.convoy.kafka.model.KafkaView;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.partitions.MissingBrokerTracker.MissingBrokerStatus;
+import io.convoy.kafka.reassignment.ReassignmentOperation;
+import io.convoy.kafka.throttle.ReplicaLagSample;
+import io.convoy.kafka.throttle.ThrottleLists;
+import io.convoy.kafka.throttle.ThrottleRemoval;
+import io.convoy.kafka.throttle.ThrottleContext;
+import io.convoy.kafka.throttle.ThrottleManager;
+import io.convoy.kafka.throttle.ThrottleManager.ThrottleStatus;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One poll of a partition reassignment: starts the next operations, adjusts the throttle of running copies, and waits
+ * if nothing may start.
+ */
+record ReassignmentPoll(
+        MovePartitions step,
+        StepContext context,
+        LiveCluster liveCluster,
+        KafkaView view,
+        ThrottleManager throttleManager,
+        StepMemory<ReassignmentMemory> memory) {
+
+    /** The interval is short because copying a few partitions often takes less than a second. */
+    private static final Duration COPY_POLL_INTERVAL = Duration.ofMillis(400);
+
+    /** Producers get one second between elections to find their new leaders. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
+
+    ReassignmentPoll withView(KafkaView newView) {
+        return new ReassignmentPoll(step, context, liveCluster, newView, throttleManager, memory);
+    }
+
+    /** Starts no operation while these partitions are below {@code min.insync.replicas}. Running copies continue. */
+    Outcome waitForMinInSync(List<PartitionId> underMinInSync) {
+        return adjustThrottleAndWait(
+                Progress.unmeasured("waits to move further partitions until those below min.insync.replicas have"
+                        + " recovered: " + MigrationBlocker.abbreviateList(underMinInSync)),
+                POLL_INTERVAL);
+    }
+
+    /** Starts no operation while a missing broker may still return with its replicas. */
+    Outcome waitForBrokers(MissingBrokerStatus missingBrokers) {
+        return adjustThrottleAndWait(
+                Progress.unmeasured("waits to move further partitions for brokers that are down: "
+                        + MigrationBlocker.abbreviateList(missingBrokers.awaitedBrokers()) + "; after " + DurationText.format(missingBrokers.gracePeriod())
+                        + " it continues without them"),
+                POLL_INTERVAL);
+    }
+
+    Outcome toBlockedOutcome(List<MigrationBlocker> blockers) {
+        return new Outcome.Blocked(
+                "No further partition is moved: " + MigrationBlocker.describeAll(blockers)
+                        + adjustThrottle().map(throttleStatus -> "; " + throttleStatus.description()).orElse(""),
+                BLOCKED_POLL_INTERVAL);
+    }
+
+    Outcome complete() {
+        ThrottleRemoval throttleRemoval = throttleManager.removeThrottle(throttleSite());
+        Outcome outcome =
+                throttleRemoval.isDone() ? ReassignmentCompletion.toOutcome(view, step, throttleRemoval) : Outcome.waiting(throttleRemoval.describe(), POLL_INTERVAL);
+        return outcome instanceof Outcome.Done done ? withLogDirectories(done) : outcome;
+    }
+
+    /**
+     * Checks the source brokers' log directories before completing. The metadata omits topics that an ACL hides, so it
+     * cannot prove that a broker is empty.
+     */
+    private Outcome withLogDirectories(Outcome.Done done) {
+        TopicVisibility visibility = liveCluster.withAdmin(AclReader::new).readVisibility(step.source(), Set.of());
+        return StepObjections.raise(
+                        context,
+                        "Brokers " + step.source() + " still hold topics that ACLs hide from Convoy. "
+                                + LoginRights.HOW_TO_GRANT,
+                        visibility.listHiddenTopics(),
+                        Duration.ofSeconds(5))
+                .orElseGet(
+                        () -> new Outcome.Done(Stream.concat(done.evidence().stream(), Stream.of(visibility.describe()))
+                                .toList()));
+    }
+
+    /** Submits the operations to the cluster, adjusts the throttle and returns a waiting outcome. */
+    Outcome startOperations(List<ReassignmentOperation> operations, Progress progress) {
+        boolean hasElection = false;
+        Optional<String> delayReason = Optional.empty();
+        for (ReassignmentOperation operation : operations) {
+            delayReason = delayReason.or(() -> operation.match(
+                    this::addReplicas,
+                    elect -> runUnhindered(() -> liveCluster.electPreferredLeaders(elect.partitions())),
+                    finish -> runUnhindered(() -> liveCluster.reassignPartitions(finish.replicas()))));
+            hasElection |= operation.phase() == ReassignmentOperation.Phase.ELECT;
+        }
+        Progress reportedProgress = delayReason.map(progress::appendDetail).orElse(progress);
+        Optional<ThrottleStatus> throttleStatus =
+                saveLagSampleOf(throttleManager.adjustWithoutRemoving(throttleSiteFor(operations), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
+        return toWaitingOutcome(reportedProgress, throttleStatus, hasElection ? POLL_INTERVAL : COPY_POLL_INTERVAL);
+    }
+
+    private static Optional<String> runUnhindered(Runnable action) {
+        action.run();
+        return Optional.empty();
+    }
+
+    /**
+     * Sets the throttle and starts the copies. Returns the reason if they cannot start yet. Only copies between source
+     * and destination are throttled; the later copies within the destination are in no throttle list.
+     */
+    private Optional<String> addReplicas(ReassignmentOperation.Add add) {
+        ThrottleLists lists = ThrottleLists.of(add.replicas(), view.partitions());
+        Optional<Long> rate = step.throttleBytesPerSecond().filter(ignored -> !lists.isEmpty());
+        if (rate.isPresent() && !throttleManager.throttleNewCopies(throttleSite(), context.run(), lists, rate.get())) {
+            return Optional.of("another Convoy task is changing the throttle");
+        }
+        liveCluster.reassignPartitions(add.replicas());
+        saveLagSample(currentMemory().lagSample().map(ReplicaLagSample::withoutLag));
+        return Optional.empty();
+    }
+
+    private Outcome adjustThrottleAndWait(Progress progress, Duration delay) {
+        return toWaitingOutcome(progress, adjustThrottle(), delay);
+    }
+
+    private static Outcome toWaitingOutcome(Progress progress, Optional<ThrottleStatus> throttleStatus, Duration delay) {
+        return throttleStatus.map(throttle -> new Outcome.Waiting(progress.appendDetail(throttle.description()), POLL_INTERVAL))
+                .orElseGet(() -> new Outcome.Waiting(progress, delay));
+    }
+
+    private Optional<ThrottleStatus> adjustThrottle() {
+        return saveLagSampleOf(throttleManager.adjustOrRemove(throttleSite(), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
+    }
+
+    private Optional<ThrottleStatus> saveLagSampleOf(Optional<ThrottleStatus> throttleStatus) {
+        saveLagSample(throttleStatus.flatMap(ThrottleStatus::pulse));
+        return throttleStatus;
+    }
+
+    private void saveLagSample(Optional<ReplicaLagSample> lagSample) {
+        memory.set(currentMemory().withLagSample(lagSample));
+    }
+
+    private ReassignmentMemory currentMemory() {
+        return memory.get().orElse(ReassignmentMemory.EMPTY);
+    }
+
+    private ThrottleContext throttleSiteFor(List<ReassignmentOperation> startedOperations) {
+        Set<String> topics = startedOperations.stream()
+                .flatMap(operation -> operation.partitions().stream())
+                .map(PartitionId::topic)
+                .collect(Collectors.toSet());
+        return new ThrottleContext(context.cluster().name(), liveCluster, view, topics);
+    }
+
+    private ThrottleContext throttleSite() {
+        return new ThrottleContext(context.cluster().name(), liveCluster, view);
+    }
+}

@@ -1,0 +1,136 @@
+package io.convoy.kafka.partitions;
+
+import io.convoy.execution.run.Progress;
+import io.convoy.execution.run.StepMemory;
+import io.convoy.kafka.client.LiveCluster;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.model.KafkaView;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.PartitionState;
+import io.convoy.kafka.reassignment.PartitionHealthChecks;
+import io.convoy.kafka.reassignment.ReassignmentOperation;
+import io.convoy.kafka.reassignment.ReassignmentPlan;
+import io.convoy.kafka.reassignment.ReassignmentRequest;
+import io.convoy.kafka.reassignment.ReassignmentScheduler;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A running reassignment, with the last known state of its cluster. Between full scans, a poll reads only the moving
+ * topics. The next full scan is due after twenty times the duration of the last, so full scans take at most 5 % of the
+ * time; a small cluster is scanned at every poll.
+ */
+final class TrackedReassignment {
+
+    private static final int FULL_SCAN_INTERVAL_FACTOR = 20;
+
+    private final MovePartitions step;
+    private final ReassignmentRequest request;
+    private final ReassignmentScheduler scheduler;
+    private final ReassignmentProgress progress;
+    private final long nextFullScanNanos;
+    private final Map<String, List<PartitionState>> partitionsByTopic = new HashMap<>();
+
+    /**
+     * The topics that affect the concurrency even when they do not move: the canary topic, and one topic that had a
+     * lagging replica.
+     */
+    private final Set<String> alwaysIncludedTopics = new HashSet<>();
+
+    private final KafkaView view;
+
+    /**
+     * Starts tracking a plan.
+     *
+     * @param fullScanTime the time that the full scan and the planning took
+     */
+    TrackedReassignment(
+            MovePartitions step, ReassignmentRequest request, ReassignmentPlan plan, KafkaView view, Duration fullScanTime) {
+        this.step = step;
+        this.request = new ReassignmentRequest(List.of(), request.sides(), plan.decision(), request.options());
+        this.scheduler = new ReassignmentScheduler(plan);
+        this.progress = ReassignmentProgress.of(view, step);
+        this.view = view;
+        cachePartitions(view);
+        request.options().priorityTopic().ifPresent(alwaysIncludedTopics::add);
+        view.findLaggingPartition().ifPresent(partition -> alwaysIncludedTopics.add(partition.id().topic()));
+        this.nextFullScanNanos = System.nanoTime() + FULL_SCAN_INTERVAL_FACTOR * fullScanTime.toNanos();
+    }
+
+    /** Returns the operations to start now, within the concurrency limit in the step memory. */
+    List<ReassignmentOperation> nextOperations(StepMemory<ReassignmentMemory> memory, Instant now) {
+        ReassignmentConcurrency concurrency = memory.get().flatMap(ReassignmentMemory::concurrency).orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), now));
+        return scheduler.nextOperations(concurrency.toLimits(step.batch()));
+    }
+
+    /** Returns the progress, and updates the copy speed in the step memory. */
+    Progress updateProgress(StepMemory<ReassignmentMemory> memory, Instant now) {
+        ReassignmentMemory stepMemory = memory.get().orElse(ReassignmentMemory.EMPTY);
+        CopySpeed speed =
+                stepMemory.speed().orElseGet(() -> new CopySpeed(now, scheduler.remainingBytes())).restartIfStale(now, scheduler.remainingBytes());
+        memory.set(stepMemory.withSpeed(speed));
+        return progress.toProgress(scheduler, speed.estimateRemainingTime(now, scheduler.remainingBytes()));
+    }
+
+    /**
+     * Returns a snapshot that contains only the moving topics, including those just started, and the always included
+     * topics.
+     */
+    KafkaView movingTopicsView() {
+        List<PartitionState> includedPartitions = Stream.concat(
+                        alwaysIncludedTopics.stream(), scheduler.startedPartitions().stream().map(PartitionId::topic))
+                .distinct()
+                .sorted()
+                .flatMap(topic -> partitionsByTopic.getOrDefault(topic, List.of()).stream())
+                .toList();
+        return new KafkaView(view.clusterId(), view.brokers(), includedPartitions, view.disks());
+    }
+
+    private void cachePartitions(KafkaView snapshot) {
+        partitionsByTopic.putAll(snapshot.partitions().stream()
+                .collect(Collectors.groupingBy(partition -> partition.id().topic())));
+    }
+
+    /**
+     * Reads the moving topics again. Returns false if a full scan is needed: one is due, the plan is complete, or the
+     * step, the brokers or the partitions' health have changed.
+     */
+    boolean tryRefresh(MovePartitions currentStep, LiveCluster liveCluster) {
+        return currentStep.equals(step)
+                && System.nanoTime() - nextFullScanNanos < 0
+                && refreshMovingTopics(liveCluster)
+                && !scheduler.isComplete();
+    }
+
+    private boolean refreshMovingTopics(LiveCluster liveCluster) {
+        Set<String> topics = scheduler.startedPartitions().stream().map(PartitionId::topic).collect(Collectors.toSet());
+        try {
+            KafkaView refreshed = liveCluster.refreshState(movingTopicsView(), topics);
+            return refreshed.brokers().equals(view.brokers()) && applyIfHealthy(refreshed, topics);
+        } catch (UnreachableKafkaException e) {
+            // For example, a topic was deleted. The full scan will find the cause.
+            return false;
+        }
+    }
+
+    private boolean applyIfHealthy(KafkaView refreshed, Set<String> topics) {
+        ReassignmentRequest movingRequest = request.withPartitions(refreshed.partitions().stream()
+                .filter(partition -> topics.contains(partition.id().topic())
+                        || partition.replicas().isBeingReassigned())
+                .toList());
+        if (!new PartitionHealthChecks(movingRequest).areAllHealthy()) {
+            return false;
+        }
+        scheduler.updateStates(movingRequest.partitions());
+        cachePartitions(refreshed);
+        return true;
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.kafka.partitions;
+
+import io.convoy.base.RunId;
+import io.convoy.kafka.model.BrokerId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Tracks, in memory, the brokers that this instance has uncordoned for each run. A broker that was down at that time
+ * may return with the cordon that an earlier step set, and Kafka would then reject reassignments to it.
+ */
+final class UncordonTracker {
+
+    private final Map<RunId, Set<BrokerId>> uncordonedByRun = new ConcurrentHashMap<>();
+
+    /**
+     * Uncordons the live brokers that were not live at the previous call. They are recorded only if the action
+     * succeeds.
+     */
+    void uncordonNewBrokers(RunId run, List<BrokerId> liveBrokerIds, Consumer<List<BrokerId>> uncordon) {
+        Set<BrokerId> uncordoned = uncordonedByRun.getOrDefault(run, Set.of());
+        List<BrokerId> pending =
+                liveBrokerIds.stream().filter(broker -> !uncordoned.contains(broker)).toList();
+        if (!pending.isEmpty()) {
+            uncordon.accept(pending);
+        }
+        uncordonedByRun.put(run, Set.copyOf(liveBrokerIds));
+    }
+
+    /** Forgets a run's brokers, so that its next step uncordons them again. */
+    void forgetRun(RunId run) {
+        uncordonedByRun.remove(run);
+    }
+}

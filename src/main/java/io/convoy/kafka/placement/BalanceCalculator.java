@@ -1,0 +1,148 @@
+package io.convoy.kafka.placement;
+
+import io.convoy.base.ByteSize;
+import io.convoy.kafka.model.PartitionState;
+import io.convoy.kafka.placement.PlacementBalance.BrokerLoad;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** Calculates how even a finished placement is, and explains each significant deviation. */
+final class BalanceCalculator {
+
+    private static final double MIN_REPORTED_RACK_FACTOR = 1.2;
+
+    private final WorkingPlacement placement;
+    private final EvenShares shares;
+    private final int[] leaderCounts;
+
+    private BalanceCalculator(WorkingPlacement placement, EvenShares shares, int[] leaderByPartition) {
+        this.placement = placement;
+        this.shares = shares;
+        this.leaderCounts = new int[placement.brokerIndex().size()];
+        Arrays.stream(leaderByPartition).filter(leader -> leader >= 0).forEach(leader -> this.leaderCounts[leader]++);
+    }
+
+    /**
+     * Calculates the balance of a placement.
+     *
+     * @param leaderByPartition the broker index of each partition's leader; negative if the leader is not in the
+     *     destination
+     */
+    static PlacementBalance calculate(WorkingPlacement placement, EvenShares shares, int[] leaderByPartition) {
+        return new BalanceCalculator(placement, shares, leaderByPartition).buildBalance();
+    }
+
+    private PlacementBalance buildBalance() {
+        int worstBroker = findWorstBroker(this::bytesDeviation);
+        return new PlacementBalance(
+                brokerIndexes().mapToObj(this::toBrokerLoad).toList(),
+                Deviation.of(maxDeviationPercent(this::bytesDeviation), explainBytesDeviation(worstBroker)),
+                Deviation.of(maxDeviationPercent(this::replicasDeviation), explainCountDeviation("replicas", findWorstBroker(this::replicasDeviation))),
+                Deviation.of(maxDeviationPercent(this::leadersDeviation), explainCountDeviation("leaders", findWorstBroker(this::leadersDeviation))),
+                describeRackImbalance());
+    }
+
+    /** Describes the broker whose share is raised most by the small size of its rack; empty if the effect is small. */
+    private Optional<String> describeRackImbalance() {
+        int broker = findWorstBroker(this::rackLoadFactor);
+        double factor = rackLoadFactor(broker);
+        BrokerIndex brokerIndex = placement.brokerIndex();
+        int rack = brokerIndex.rackOf(broker);
+        return factor < MIN_REPORTED_RACK_FACTOR
+                ? Optional.empty()
+                : Optional.of(
+                        "Broker %s will hold %s, %.1f times what it would if racks had equally many brokers: its rack %s has %d of %d"
+                                .formatted(
+                                        brokerIndex.idAt(broker),
+                                        new ByteSize(placement.bytesOn(broker)),
+                                        factor,
+                                        brokerIndex.racks().get(rack),
+                                        brokerIndex.brokersInRack(rack).size(),
+                                        brokerIndex.size()));
+    }
+
+    private double rackLoadFactor(int broker) {
+        return shares.byteShare(broker) / Math.max(1, shares.byteShareIgnoringRacks(broker));
+    }
+
+    private BrokerLoad toBrokerLoad(int broker) {
+        return new BrokerLoad(
+                placement.brokerIndex().idAt(broker),
+                new ByteSize(placement.bytesOn(broker)),
+                placement.replicaCountOn(broker),
+                leaderCounts[broker]);
+    }
+
+    private double bytesDeviation(int broker) {
+        return Math.abs(placement.bytesOn(broker) - shares.byteShare(broker)) / Math.max(1, shares.byteShare(broker));
+    }
+
+    private double replicasDeviation(int broker) {
+        return countDeviation(placement.replicaCountOn(broker), shares.replicaShare(broker));
+    }
+
+    private double leadersDeviation(int broker) {
+        return countDeviation(leaderCounts[broker], shares.leaderShare(broker));
+    }
+
+    // A count within 1 of the share is no deviation: a share of 3.33 is best met by 3 or 4.
+    private static double countDeviation(int count, double share) {
+        double deviation = Math.abs(count - share);
+        return deviation < 1 ? 0 : deviation / Math.max(1, share);
+    }
+
+    private String explainBytesDeviation(int broker) {
+        String prefix = "Broker " + placement.brokerIndex().idAt(broker) + " will hold " + new ByteSize(placement.bytesOn(broker))
+                + ", an even share would be " + new ByteSize(Math.round(shares.byteShare(broker))) + ": ";
+        return prefix + findLargestPartition().map(largest -> findBytesDeviationCause(largest, broker)).orElse("there are no partitions");
+    }
+
+    private String findBytesDeviationCause(PartitionState largest, int broker) {
+        double deviation = Math.abs(placement.bytesOn(broker) - shares.byteShare(broker));
+        if (hasOnlyFixedReplicas(broker)) {
+            return "its partitions were placed earlier";
+        }
+        if (largest.size().bytes() > shares.byteShare(broker)) {
+            return "partition " + largest.id() + " alone has " + largest.size();
+        }
+        if (deviation <= largest.size().bytes()) {
+            return "the partitions are too large for a more even distribution: " + largest.id() + " has "
+                    + largest.size();
+        }
+        return "no swap improves bytes, replicas and racks at the same time";
+    }
+
+    private String explainCountDeviation(String noun, int broker) {
+        return "Broker " + placement.brokerIndex().idAt(broker) + " will have more or fewer " + noun + " than an even share: "
+                + (hasOnlyFixedReplicas(broker)
+                        ? "its partitions were placed earlier"
+                        : "partition sizes, racks or existing replicas do not allow an even share");
+    }
+
+    /** Returns whether the broker holds replicas and none of them was placed in this planning pass. */
+    private boolean hasOnlyFixedReplicas(int broker) {
+        return placement.movablePartitionsOn(broker).isEmpty() && placement.replicaCountOn(broker) > 0;
+    }
+
+    private Optional<PartitionState> findLargestPartition() {
+        return placement.partitions().stream().map(PartitionDemand::state).findFirst();
+    }
+
+    private double maxDeviationPercent(IntToDoubleFunction deviation) {
+        return 100 * deviation.applyAsDouble(findWorstBroker(deviation));
+    }
+
+    private int findWorstBroker(IntToDoubleFunction deviation) {
+        return brokerIndexes()
+                .boxed()
+                .max(Comparator.comparingDouble(deviation::applyAsDouble))
+                .orElseThrow();
+    }
+
+    private IntStream brokerIndexes() {
+        return IntStream.range(0, placement.brokerIndex().size());
+    }
+}

@@ -1,0 +1,139 @@
+package io.convoy.kafka.placement;
+
+import io.convoy.kafka.model.BrokerId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes the initial placement by choosing a broker for each unassigned replica, largest partition first.
+ *
+ * <ol>
+ * <li>Only brokers in the racks with the fewest replicas of the partition are eligible.
+ * <li>The eligible broker that leaves the lowest imbalance wins. A broker that already holds replicas of the topic gets
+ * a small penalty.
+ * <li>A broker in the rack that is paired with the replaced broker's rack is preferred if it is nearly as good.
+ * </ol>
+ */
+final class GreedyPlacement {
+
+    // A broker in the paired rack may be fuller by this fraction of its share. More would create imbalance that the
+    // later search must repair.
+    private static final double PAIRED_RACK_TOLERANCE = 0.01;
+    // For each replica of the same topic, a broker counts as fuller by this fraction of its share.
+    private static final double SAME_TOPIC_PENALTY = 0.005;
+
+    private final WorkingPlacement placement;
+    private final ImbalanceScore score;
+    private final RackPairing pairing;
+    private final TopicSpread topics;
+
+    GreedyPlacement(WorkingPlacement placement, ImbalanceScore score, RackPairing pairing) {
+        this.placement = placement;
+        this.score = score;
+        this.pairing = pairing;
+        topics = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
+    }
+
+    void placeAll() {
+        int partitions = placement.partitions().size();
+        for (int partition = 0; partition < partitions; partition++) {
+            for (int broker : placement.holdersOf(partition)) {
+                topics.increment(partition, broker);
+            }
+        }
+        for (int partition = 0; partition < partitions; partition++) {
+            placeReplicas(partition);
+        }
+    }
+
+    private void placeReplicas(int partition) {
+        PartitionDemand demand = placement.partitions().get(partition);
+        for (int slot = 0; slot < demand.unassignedCount(); slot++) {
+            int broker = chooseBroker(partition, findPairedRack(demand.replacedBrokers(), slot));
+            placement.addReplica(partition, broker);
+            topics.increment(partition, broker);
+        }
+    }
+
+    private Optional<Integer> findPairedRack(List<BrokerId> replacedBrokers, int slot) {
+        return slot < replacedBrokers.size() ? pairing.findPairedRack(replacedBrokers.get(slot)) : Optional.empty();
+    }
+
+    private int chooseBroker(int partition, Optional<Integer> pairedRack) {
+        boolean[] eligibleRacks = findLeastUsedRacks(partition);
+        BestBroker best = new BestBroker(partition);
+        BestBroker bestInPairedRack = new BestBroker(partition);
+        for (int rack = 0; rack < eligibleRacks.length; rack++) {
+            if (eligibleRacks[rack]) {
+                BestBroker bestInRack = findBestInRack(partition, rack);
+                best.keepIfBetter(bestInRack.broker, bestInRack.cost);
+                bestInPairedRack = pairedRack.equals(Optional.of(rack)) ? bestInRack : bestInPairedRack;
+            }
+        }
+        return bestInPairedRack.isNearlyAsGoodAs(best) ? bestInPairedRack.broker : best.broker;
+    }
+
+    private BestBroker findBestInRack(int partition, int rack) {
+        BestBroker best = new BestBroker(partition);
+        for (int broker : placement.brokerIndex().brokersInRack(rack)) {
+            if (!placement.hasReplicaOn(partition, broker)) {
+                best.keepIfBetter(broker, best.costOf(broker));
+            }
+        }
+        return best;
+    }
+
+    private boolean[] findLeastUsedRacks(int partition) {
+        int racks = placement.brokerIndex().racks().size();
+        int[] replicasByRack = new int[racks];
+        int minReplicas = Integer.MAX_VALUE;
+        for (int rack = 0; rack < racks; rack++) {
+            replicasByRack[rack] = placement.countReplicasInRack(partition, rack);
+            boolean isFull = replicasByRack[rack] == placement.brokerIndex().brokersInRack(rack).size();
+            minReplicas = isFull ? minReplicas : Math.min(minReplicas, replicasByRack[rack]);
+        }
+        boolean[] eligible = new boolean[racks];
+        for (int rack = 0; rack < racks; rack++) {
+            eligible[rack] = replicasByRack[rack] == minReplicas;
+        }
+        return eligible;
+    }
+
+    /** The lowest-cost broker found so far for one replica. */
+    private final class BestBroker {
+        private final int partition;
+        private final long size;
+        private int broker = -1;
+        private double cost = Double.POSITIVE_INFINITY;
+
+        BestBroker(int partition) {
+            this.partition = partition;
+            size = placement.partitionSize(partition);
+        }
+
+        void keepIfBetter(int candidate, double candidateCost) {
+            if (candidateCost < cost || (candidateCost == cost && tieBreakHash(candidate) < tieBreakHash(broker))) {
+                broker = candidate;
+                cost = candidateCost;
+            }
+        }
+
+        double costOf(int candidate) {
+            return placement.hasCapacity(candidate, size)
+                    ? score.scoreIncrease(candidate, size, 1)
+                            + SAME_TOPIC_PENALTY * topics.countFor(partition, candidate) * score.marginalCost(candidate, size, 1)
+                    : Double.MAX_VALUE;
+        }
+
+        boolean isNearlyAsGoodAs(BestBroker best) {
+            return broker >= 0 && cost <= best.cost + PAIRED_RACK_TOLERANCE * score.marginalCost(best.broker, size, 1);
+        }
+
+        // Breaks ties pseudo-randomly. Otherwise equally loaded brokers would always share the same partitions, and one
+        // would inherit all leaders of another that fails.
+        private int tieBreakHash(int brokerIndex) {
+            int mixed = (partition * 31 + brokerIndex) * 0x9E3779B9;
+            return (mixed ^ (mixed >>> 15)) & Integer.MAX_VALUE;
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.convoy.kafka.placement;
+
+import io.convoy.base.ByteSize;
+import io.convoy.kafka.model.BrokerId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Describes how evenly a target placement loads the destination brokers.
+ *
+ * @param rackImbalance a description of the imbalance caused by racks with different numbers of brokers; empty if it is
+ *     small
+ */
+public record PlacementBalance(
+        List<BrokerLoad> loads, Deviation bytes, Deviation replicas, Deviation leaders, Optional<String> rackImbalance) {
+
+    public PlacementBalance {
+        loads = List.copyOf(loads);
+    }
+
+    /** The data, replicas and leaders that one broker will hold. */
+    public record BrokerLoad(BrokerId broker, ByteSize bytes, int replicas, int leaders) {}
+}

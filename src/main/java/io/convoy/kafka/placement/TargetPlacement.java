@@ -1,0 +1,65 @@
+package io.convoy.kafka.placement;
+
+import io.convoy.base.ByteSize;
+import io.convoy.kafka.model.Assignment;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.Traffic;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The target replica assignment of a reassignment, with its balance. Replicas that are already in the destination or
+ * were decided earlier stay in place, so every moved replica is copied exactly once.
+ *
+ * @see GreedyPlacement
+ * @see ReplicaLoadBalancer
+ * @see ReplicaTrafficBalancer
+ * @see LeaderSelector
+ */
+public record TargetPlacement(Assignment assignment, PlacementBalance balance) {
+
+    /**
+     * Chooses a destination broker for each replica that must move, and a leader for each partition.
+     *
+     * @param traffic the known client traffic
+     */
+    public static TargetPlacement compute(List<PartitionDemand> partitions, SourceAndDestination sides, Traffic traffic) {
+        BrokerIndex brokerIndex = new BrokerIndex(sides.destinations());
+        WorkingPlacement placement = new WorkingPlacement(brokerIndex, sortLargestFirst(partitions));
+        EvenShares shares = new EvenShares(brokerIndex, partitions);
+        ImbalanceScore score = new ImbalanceScore(placement, shares);
+        new GreedyPlacement(placement, score, new RackPairing(sides, brokerIndex)).placeAll();
+        new ReplicaLoadBalancer(placement, score).run();
+        double[] bytesIn = placement.partitions().stream()
+                .mapToDouble(demand -> traffic.bytesIn(demand.state().id()))
+                .toArray();
+        double[] bytesOut = placement.partitions().stream()
+                .mapToDouble(demand -> traffic.bytesOut(demand.state().id(), demand.replicationFactor()))
+                .toArray();
+        new ReplicaTrafficBalancer(placement, shares, bytesIn, bytesOut).run();
+        int[] leaders = LeaderSelector.selectLeaders(placement, bytesIn, bytesOut);
+        return new TargetPlacement(toAssignment(placement, leaders), BalanceCalculator.calculate(placement, shares, leaders));
+    }
+
+    private static List<PartitionDemand> sortLargestFirst(List<PartitionDemand> partitions) {
+        return partitions.stream()
+                .sorted(Comparator.<PartitionDemand, ByteSize>comparing(
+                                demand -> demand.state().size(), Comparator.reverseOrder())
+                        .thenComparing(demand -> demand.state().id()))
+                .toList();
+    }
+
+    private static Assignment toAssignment(WorkingPlacement placement, int[] leaders) {
+        Map<PartitionId, List<BrokerId>> replicas = new TreeMap<>();
+        for (int partition = 0; partition < leaders.length; partition++) {
+            PartitionDemand demand = placement.partitions().get(partition);
+            replicas.put(
+                    demand.state().id(),
+                    demand.unassignedCount() == 0 ? demand.keptBrokers() : placement.toReplicaList(partition, leaders[partition]));
+        }
+        return new Assignment(replicas);
+    }
+}

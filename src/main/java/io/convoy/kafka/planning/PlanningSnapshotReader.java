@@ -1,0 +1,93 @@
+package io.convoy.kafka.planning;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.acls.AclReader;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.clients.ClientSurvey;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.twoclusters.TwoClusterMigration;
+import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads a cluster's state once before its migration is planned. An unreachable cluster is planned from the inventory
+ * alone.
+ *
+ * @param adminProvider returns the admin client for a cluster, and so determines which addresses are used
+ */
+record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvider) {
+
+    private static final Logger LOG = Logger.getLogger(PlanningSnapshotReader.class);
+
+    /**
+     * Creates a reader that uses the old and the new addresses, so that the new brokers answer once the old ones are
+     * gone.
+     */
+    static PlanningSnapshotReader forSharedCluster(KafkaConnections connections) {
+        return new PlanningSnapshotReader(connections::getTopicAdmin);
+    }
+
+    /**
+     * Creates a reader that uses only the source's addresses, because a different cluster may answer at the new ones.
+     */
+    static PlanningSnapshotReader forTwoClusters(KafkaConnections connections) {
+        return new PlanningSnapshotReader(
+                cluster -> connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name()));
+    }
+
+    KafkaPlanningSnapshot readSnapshot(Cluster cluster) {
+        return readWithFallback(cluster, PlanningSnapshotReader::readFullState);
+    }
+
+    /** Describes the cluster's clients, one line each; empty if it cannot be reached. */
+    Optional<List<String>> describeClients(Cluster cluster) {
+        try {
+            return Optional.of(ClientSurvey.describeClients(adminProvider.apply(cluster)));
+        } catch (UnreachableKafkaException e) {
+            LOG.infof("Convoy cannot list the clients of cluster %s: %s", cluster.name(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Reads a snapshot without topic settings and consumer groups. No fact of a plan depends on them. */
+    KafkaPlanningSnapshot readBrokersOnly(Cluster cluster) {
+        return readWithFallback(cluster, PlanningSnapshotReader::readBrokerState);
+    }
+
+    private KafkaPlanningSnapshot readWithFallback(Cluster cluster, BiFunction<MigrationNodes, TopicAndGroupAdmin, KafkaPlanningSnapshot> reader) {
+        MigrationNodes nodes = MigrationNodes.of(cluster);
+        try {
+            return reader.apply(nodes, adminProvider.apply(cluster));
+        } catch (UnreachableKafkaException e) {
+            LOG.infof(
+                    "Convoy cannot observe cluster %s and plans it from the inventory alone: %s",
+                    cluster.name(), e.getMessage());
+            TwoClusterMigration unobserved = new TwoClusterMigration(nodes, Optional.empty(), e.describeFailure());
+            return new KafkaPlanningSnapshot(unobserved, Optional.empty(), List.of());
+        }
+    }
+
+    private static KafkaPlanningSnapshot readBrokerState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
+        SourceState sourceState = new SourceState(admin.readState(), List.of(), new ConsumptionSnapshot(Map.of(), List.of()));
+        return new KafkaPlanningSnapshot(new TwoClusterMigration(nodes, Optional.of(sourceState)), admin.readQuorum(), List.of());
+    }
+
+    private static KafkaPlanningSnapshot readFullState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
+        TwoClusterMigration migration = TwoClusterMigration.observe(nodes, admin);
+        List<String> listeners = List.copyOf(migration.sourceBroker().listeners().keySet());
+        return new KafkaPlanningSnapshot(
+                migration,
+                admin.readQuorum(),
+                listeners,
+                admin.listOtherGroups(),
+                Optional.of(admin.withAdmin(AclReader::new).readRights()));
+    }
+}

@@ -1,0 +1,50 @@
+package io.convoy.kafka.reassignment;
+
+import io.convoy.base.ByteSize;
+import io.convoy.kafka.placement.PartitionDemand;
+import java.util.List;
+
+/**
+ * The amount of data that the rest of a reassignment copies. It excludes what clients write in the meantime; while the
+ * destination leads and source replicas still follow, those writes cross the link back once per source replica.
+ *
+ * @param data the size of one replica of every partition that needs a copy
+ * @param replicas the number of replicas to copy
+ * @param minBytes the minimum that any plan must copy: each replica that the destination lacks, once
+ * @param crossSiteBytes the bytes that this plan copies from the source
+ * @param localBytes the bytes that this plan copies between destination brokers
+ */
+record CopyForecast(ByteSize data, int replicas, ByteSize minBytes, ByteSize crossSiteBytes, ByteSize localBytes) {
+
+    static CopyForecast of(List<PartitionDemand> partitions, List<PartitionTransition> transitions) {
+        long minimum = partitions.stream().mapToLong(CopyForecast::minBytesToCopy).sum();
+        long data = 0;
+        int replicas = 0;
+        long crossSite = 0;
+        long local = 0;
+        for (PartitionTransition transition : transitions) {
+            int missingReplicas = transition.missingReplicas().size();
+            int crossSiteCopies = transition.crossSiteCopyCount();
+            long size = transition.current().size().bytes();
+            data += missingReplicas == 0 ? 0 : size;
+            replicas += missingReplicas;
+            crossSite += size * crossSiteCopies;
+            local += size * (missingReplicas - crossSiteCopies);
+        }
+        return new CopyForecast(
+                new ByteSize(data), replicas, new ByteSize(minimum), new ByteSize(crossSite), new ByteSize(local));
+    }
+
+    /** Returns the copied bytes as a multiple of the minimum; 1 is optimal. */
+    double ratioToMinimum() {
+        long copied = crossSiteBytes.bytes() + localBytes.bytes();
+        return copied == 0 ? 1 : (double) copied / Math.max(1, minBytes.bytes());
+    }
+
+    private static long minBytesToCopy(PartitionDemand demand) {
+        long existingReplicas = demand.state().replicas().existing().stream()
+                .filter(demand.keptBrokers()::contains)
+                .count();
+        return demand.state().size().bytes() * (demand.replicationFactor() - existingReplicas);
+    }
+}

@@ -1,0 +1,86 @@
+package io.convoy.kafka.sharedcluster;
+
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.plan.model.GeneralStep.Gate;
+import io.convoy.plan.model.KafkaStep.LeaveClients;
+import io.convoy.plan.model.KafkaStep.NameClients;
+import io.convoy.plan.model.StepDraft;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the plan steps that move the clients' bootstrap lists to the new brokers. */
+final class CutoverSteps {
+
+    /** Twice the default time for which clients cache cluster metadata ({@code metadata.max.age.ms}). */
+    private static final Duration DEFAULT_QUIET_TIME = Duration.ofMinutes(10);
+
+    private static final Duration QUOTA_STEP_DURATION = Duration.ofSeconds(10);
+    private static final Duration OPERATOR_TIMEOUT = Duration.ofDays(7);
+
+    private CutoverSteps() {}
+
+    static List<StepDraft> of(SharedClusterMigration migration) {
+        return hasJmx(migration) ? List.of(enableRequestCountersStep(), cutoverStep(migration)) : List.of(cutoverStep(migration));
+    }
+
+    /**
+     * Returns the step that removes Convoy's client quota. It runs after the old brokers have stopped, because the
+     * check before that needs their request counters.
+     */
+    static Optional<StepDraft> cleanupStep(SharedClusterMigration migration) {
+        return hasJmx(migration) ? Optional.of(removeQuotaStep()) : Optional.empty();
+    }
+
+    static boolean hasJmx(SharedClusterMigration migration) {
+        return migration.nodes().cluster().access().flatMap(Access::jmx).isPresent();
+    }
+
+    private static StepDraft enableRequestCountersStep() {
+        return StepDraft.of(
+                        "cutover",
+                        "name-clients",
+                        "Make brokers count requests per client id",
+                        new NameClients(true),
+                        QUOTA_STEP_DURATION)
+                .withReason("Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so"
+                        + " high that it is never reached. It limits no client.")
+                .undoneBy(new NameClients(false), "The quota is removed.");
+    }
+
+    private static StepDraft cutoverStep(SharedClusterMigration migration) {
+        String source = migration.nodes().source().name();
+        String target = migration.nodes().destination().name();
+        Duration quietTime = migration.nodes()
+                .cluster()
+                .target()
+                .map(MigrationTarget::clients)
+                .flatMap(MigrationTarget.ClientConstraints::quiet)
+                .orElse(DEFAULT_QUIET_TIME);
+        return StepDraft.of(
+                        "cutover",
+                        "cutover",
+                        "Move the clients' bootstrap.servers from " + source + " to " + target,
+                        new LeaveClients(source, migration.sourceBrokers(), quietTime),
+                        quietTime.multipliedBy(2))
+                .withReason("Running clients have followed the leaders automatically. But a client that restarts first"
+                        + " uses its bootstrap list, and " + source
+                        + " is about to stop. Give every client a list with brokers of "
+                        + target
+                        + " and restart it. Convoy lists the clients that have not restarted since this step"
+                        + " began, and every client that it sees sending a request to " + source + ".")
+                .undoneBy(
+                        new Gate("Does bootstrap.servers of every client name brokers of " + source + ", and none of "
+                                + target + "?"),
+                        "Both lists work until the old brokers stop. After a rollback, clients need the old list again.")
+                .withTimeLimit(OPERATOR_TIMEOUT);
+    }
+
+    private static StepDraft removeQuotaStep() {
+        return StepDraft.of(
+                        "retirement", "forget-clients", "Remove Convoy's client quota", new NameClients(false), QUOTA_STEP_DURATION)
+                .withReason("It was needed only to see the clients of the old brokers.")
+                .notUndone("The point of no return has been passed.");
+    }
+}

@@ -1,0 +1,44 @@
+package io.convoy.kafka.throttle;
+
+import io.convoy.kafka.throttle.ThrottleRate.CopyCondition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/**
+ * The lag of a throttled copy at one moment. It is stored and compared with the next sample to see whether the copy
+ * advances.
+ *
+ * @param lag the bytes that the new replicas lacked; empty if that could not be read
+ */
+public record ReplicaLagSample(Instant at, OptionalLong lag) {
+
+    /**
+     * The interval is longer than the eleven-second window over which brokers measure a rate, because a copy uses the
+     * window's quota at once and then pauses.
+     */
+    static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
+
+    /**
+     * Returns the sample without its lag. Used when more copies have started, because the total lag is then no longer
+     * comparable.
+     */
+    public ReplicaLagSample withoutLag() {
+        return new ReplicaLagSample(at, OptionalLong.empty());
+    }
+
+    boolean isNextSampleDue(Instant now) {
+        return Duration.between(at, now).compareTo(SAMPLE_INTERVAL) >= 0;
+    }
+
+    CopyCondition assess(ReplicaLagSample nextSample, boolean otherReplicasLag) {
+        if (otherReplicasLag) {
+            return CopyCondition.OTHERS_LAG;
+        }
+        boolean isStalled = lag.isPresent()
+                && nextSample.lag.isPresent()
+                && nextSample.lag.getAsLong() > 0
+                && nextSample.lag.getAsLong() >= lag.getAsLong();
+        return isStalled ? CopyCondition.COPY_STANDS_STILL : CopyCondition.ALL_IS_WELL;
+    }
+}

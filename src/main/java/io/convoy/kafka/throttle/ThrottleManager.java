@@ -1,0 +1,200 @@
+package io.convoy.kafka.throttle;
+
+import io.convoy.base.ByteSize;
+import io.convoy.base.ClusterName;
+import io.convoy.base.RunId;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Sets replication throttles, adjusts them while their copies run, and removes them.
+ *
+ * <ol>
+ * <li>The new settings and the original values are recorded in the {@link ThrottleLedger}.
+ * <li>The settings are then applied to the cluster. Entries that Convoy did not add are preserved.
+ * <li>While the copies run, polls restore missing settings and adapt the rate.
+ * <li>The lists of topics that no longer move are removed along the way, so that a poll does not get more expensive as
+ * the migration proceeds.
+ * <li>At the end exactly the recorded settings are removed and read back, and only then is the record deleted.
+ * </ol>
+ *
+ * <p>Any Convoy instance may repeat any call, even after a crash in the middle of it.
+ */
+@Singleton
+public class ThrottleManager {
+
+    private final ThrottleLedger ledger;
+
+    public ThrottleManager(ThrottleLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    /**
+     * The state of a throttled copy after a poll.
+     *
+     * @param description the text for the step's progress
+     * @param lagSample the sample with which the next poll is compared
+     */
+    public record ThrottleStatus(String description, Optional<ReplicaLagSample> pulse) {}
+
+    /**
+     * Throttles copies that are about to start, in addition to the running ones. Returns false if another task holds
+     * the throttle's lock; the copies must not start then.
+     */
+    public boolean throttleNewCopies(ThrottleContext throttleContext, RunId run, ThrottleLists lists, long plannedRate) {
+        return ledger
+                .tryWithLock(throttleContext.cluster(), () -> {
+                    Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
+                    ThrottleRate rate =
+                            new ThrottleRate(plannedRate, recorded.map(Throttle::bytesPerSecond).orElse(plannedRate));
+                    return recorded.map(existing -> extendThrottle(throttleContext, run, lists, existing, rate))
+                            .orElseGet(() -> applyThrottle(throttleContext, run, lists, rate.forNextCopy()));
+                })
+                .isPresent();
+    }
+
+    /**
+     * Adds to the existing throttle without removing anything. The entries of finished copies stay recorded: brokers
+     * report old values for a while, so alternating removals and additions would make Convoy mistake its own entries
+     * for external ones.
+     */
+    private ThrottleRate extendThrottle(ThrottleContext throttleContext, RunId run, ThrottleLists lists, Throttle existing, ThrottleRate rate) {
+        ThrottleSettings actualSettings = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new).readSettings(lists.settings(), throttleContext.view());
+        ThrottleSettings externalSettings = existing.subtractFrom(actualSettings);
+        Throttle merged = Throttle.of(run, rate.current(), lists, externalSettings).merge(existing);
+        saveIfChanged(throttleContext.cluster(), Optional.of(existing), merged);
+        throttleContext.liveCluster()
+                .withAdmin(ThrottleConfigAdmin::new)
+                .writeSettings(actualSettings.changesTo(merged.filter(actualSettings::contains).applyTo(externalSettings)));
+        return rate;
+    }
+
+    /** Works like {@link #adjustOrRemove}, but keeps an idle throttle because more copies will follow. */
+    public Optional<ThrottleStatus> adjustWithoutRemoving(ThrottleContext throttleContext, Optional<Long> plannedRate, Optional<ReplicaLagSample> previousSample, Instant now) {
+        return ledger
+                .findThrottle(throttleContext.cluster())
+                .filter(recorded -> !ThrottledCopy.of(recorded, throttleContext.view()).isFinished())
+                .flatMap(recorded -> adjustOrRemove(throttleContext, plannedRate, previousSample, now));
+    }
+
+    /**
+     * Adapts the throttle of the running copies, or removes it if no copy needs it any more.
+     *
+     * @param plannedRate the plan's rate; if it is empty, the current rate is used
+     * @param previousSample the sample that the previous poll returned
+     * @return the throttle's status; empty if there is no throttle
+     */
+    public Optional<ThrottleStatus> adjustOrRemove(ThrottleContext throttleContext, Optional<Long> plannedRate, Optional<ReplicaLagSample> previousSample, Instant now) {
+        Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
+        if (recorded.isEmpty()) {
+            return Optional.empty();
+        }
+        if (ThrottledCopy.of(recorded.get(), throttleContext.view()).isFinished()) {
+            ThrottleRemoval removal = removeThrottle(throttleContext);
+            return removal.isDone() ? Optional.empty() : Optional.of(new ThrottleStatus(removal.describe(), Optional.empty()));
+        }
+        return ledger
+                .tryWithLock(throttleContext.cluster(), () -> adjustLocked(throttleContext, plannedRate, previousSample, now))
+                .orElseGet(() -> Optional.of(new ThrottleStatus("another Convoy task is changing the throttle", previousSample)));
+    }
+
+    private Optional<ThrottleStatus> adjustLocked(
+            ThrottleContext throttleContext, Optional<Long> plannedRate, Optional<ReplicaLagSample> previousSample, Instant now) {
+        return ledger.findThrottle(throttleContext.cluster()).map(recorded -> {
+            ThrottledCopy copy = ThrottledCopy.of(recorded, throttleContext.view());
+            ThrottleRate currentRate = new ThrottleRate(plannedRate.orElse(recorded.bytesPerSecond()), recorded.bytesPerSecond());
+            if (previousSample.filter(baseline -> !baseline.isNextSampleDue(now)).isPresent() && recorded.covers(copy.toLists())) {
+                return toStatus(currentRate, previousSample.get());
+            }
+            ReplicaLagSample lagSample =
+                    new ReplicaLagSample(now, throttleContext.liveCluster().withAdmin(ReplicaLagReader::new).readLagBytes(copy));
+            ReplicaLagSample baseline = previousSample.orElse(lagSample);
+            boolean isDue = baseline.isNextSampleDue(now);
+            ThrottleRate adaptedRate = isDue ? currentRate.adaptTo(baseline.assess(lagSample, copy.hasOtherLaggingReplicas())) : currentRate;
+            return toStatus(applyThrottle(throttleContext, recorded.run(), listsStillNeeded(recorded, throttleContext).merge(copy.toLists()), adaptedRate), isDue ? lagSample : baseline);
+        });
+    }
+
+    private static ThrottleLists listsStillNeeded(Throttle recorded, ThrottleContext throttleContext) {
+        Set<String> movingTopics = throttleContext.movingTopics();
+        return recorded.filter(setting -> !setting.isTopicSetting() || movingTopics.contains(setting.name()))
+                .toLists();
+    }
+
+    private static ThrottleStatus toStatus(ThrottleRate rate, ReplicaLagSample lagSample) {
+        String text = "throttled to " + new ByteSize(rate.current()) + " a second and broker";
+        if (rate.current() < rate.planned()) {
+            text += ", lowered from " + new ByteSize(rate.planned()) + " because other partitions lag";
+        } else if (rate.current() > rate.planned()) {
+            text += ", raised from " + new ByteSize(rate.planned()) + " because clients write that fast";
+        }
+        return new ThrottleStatus(text, Optional.of(lagSample));
+    }
+
+    private ThrottleRate applyThrottle(ThrottleContext throttleContext, RunId run, ThrottleLists lists, ThrottleRate rate) {
+        Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
+        Set<ThrottleSetting> affectedSettings = new TreeSet<>(lists.settings());
+        recorded.map(Throttle::settings).ifPresent(affectedSettings::addAll);
+        ThrottleSettings actualSettings = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new).readSettings(affectedSettings, throttleContext.view());
+        ThrottleSettings externalSettings = recorded.map(existing -> existing.subtractFrom(actualSettings)).orElse(actualSettings);
+        Throttle requested = Throttle.of(run, rate.current(), lists, externalSettings);
+        Set<ThrottleSetting> requiredSettings = lists.settings();
+        Throttle obsolete = recorded.orElse(requested).filter(setting -> setting.isTopicSetting() && !requiredSettings.contains(setting));
+        // Removed entries stay recorded until a later poll sees that they are gone.
+        Throttle finalRecord = recorded.map(existing -> requested.merge(existing.filter(setting -> !actualSettings.contains(setting))))
+                .orElse(requested)
+                .merge(obsolete.filter(listSetting -> !actualSettings.entriesOf(listSetting).equals(externalSettings.entriesOf(listSetting))));
+        Throttle interimRecord = recorded.map(finalRecord::merge).orElse(finalRecord);
+        saveIfChanged(throttleContext.cluster(), recorded, interimRecord);
+        throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new).writeSettings(obsolete.applyTo(actualSettings).changesTo(requested.applyTo(externalSettings)));
+        saveIfChanged(throttleContext.cluster(), Optional.of(interimRecord), finalRecord);
+        return rate;
+    }
+
+    private void saveIfChanged(ClusterName cluster, Optional<Throttle> stored, Throttle throttle) {
+        if (!stored.equals(Optional.of(throttle))) {
+            ledger.save(cluster, throttle);
+        }
+    }
+
+    /** Removes the cluster's recorded throttle, whichever run set it, and verifies the removal. */
+    public ThrottleRemoval removeThrottle(ThrottleContext throttleContext) {
+        Optional<Throttle> existing = ledger.findThrottle(throttleContext.cluster());
+        return existing.map(recorded -> ledger
+                        .tryWithLock(throttleContext.cluster(), () -> removeThrottleLocked(throttleContext))
+                        .orElseGet(() -> new ThrottleRemoval(recorded.settings(), List.of())))
+                .orElse(ThrottleRemoval.COMPLETE);
+    }
+
+    /**
+     * Works like {@link #removeThrottle} for a caller that already holds the lock of {@link
+     * ThrottleLedger#tryWithLock}.
+     */
+    ThrottleRemoval removeThrottleLocked(ThrottleContext throttleContext) {
+        return ledger.findThrottle(throttleContext.cluster()).map(recorded -> removeAndVerify(throttleContext, recorded)).orElse(ThrottleRemoval.COMPLETE);
+    }
+
+    private ThrottleRemoval removeAndVerify(ThrottleContext throttleContext, Throttle recorded) {
+        ThrottleConfigAdmin configAdmin = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new);
+        ThrottleSettings actualSettings = configAdmin.readSettings(recorded.settings(), throttleContext.view());
+        // Also remove recorded settings that a broker does not report yet.
+        ThrottleSettings externalSettings = recorded.subtractFrom(actualSettings);
+        configAdmin.writeSettings(recorded.filter(actualSettings::contains).applyTo(externalSettings).changesTo(externalSettings));
+        ThrottleSettings readBack = configAdmin.readSettings(recorded.settings(), throttleContext.view());
+        Set<ThrottleSetting> remainingSettings = readBack.changesTo(recorded.subtractFrom(readBack)).keySet();
+        if (!remainingSettings.isEmpty()) {
+            return new ThrottleRemoval(remainingSettings, List.of());
+        }
+        Throttle onDownBrokers = recorded.filter(setting -> !readBack.contains(setting));
+        if (onDownBrokers.settings().isEmpty()) {
+            ledger.deleteThrottle(throttleContext.cluster());
+        } else {
+            saveIfChanged(throttleContext.cluster(), Optional.of(recorded), onDownBrokers);
+        }
+        return new ThrottleRemoval(Set.of(), onDownBrokers.brokerIds());
+    }
+}

@@ -1,0 +1,120 @@
+package io.convoy.kafka.twoclusters;
+
+import io.convoy.execution.run.Progress;
+import io.convoy.inventory.model.Plurals;
+import io.convoy.kafka.client.LogReader;
+import io.convoy.kafka.model.GroupState;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The lag of every consumer group in a cluster.
+ *
+ * @param lagByGroup for each lagging group, the number of unread offsets in each partition that it has not read to the
+ *     end
+ */
+public record DrainStatus(ConsumptionSnapshot view, Map<String, Map<PartitionId, Long>> lagByGroup) {
+
+    /**
+     * A larger lag is assumed to contain records. A smaller lag is checked, because it may consist of transaction
+     * markers, which consumers never commit.
+     */
+    static final long MAX_MARKER_OFFSETS = 10_000;
+
+    public static DrainStatus of(LogReader logReader, ConsumptionSnapshot view) {
+        Map<String, Map<PartitionId, Long>> lagByGroup = new TreeMap<>();
+        for (GroupState group : view.groups()) {
+            Map<PartitionId, Long> lagByPartition = computeLagByPartition(logReader, view, group);
+            if (!lagByPartition.isEmpty()) {
+                lagByGroup.put(group.name(), lagByPartition);
+            }
+        }
+        return new DrainStatus(view, lagByGroup);
+    }
+
+    /** Lists the topics with a partition whose records no group has read to the end. */
+    public Set<String> listUnreadTopics() {
+        Map<String, List<String>> groupsByTopic = new HashMap<>();
+        view.groups().forEach(group -> group.topics()
+                .forEach(topic ->
+                        groupsByTopic.computeIfAbsent(topic, ignored -> new ArrayList<>()).add(group.name())));
+        return view.logs().entrySet().stream()
+                .filter(log -> !log.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(partition -> groupsByTopic.getOrDefault(partition.topic(), List.of()).stream()
+                        .allMatch(group -> lagByGroup.getOrDefault(group, Map.of()).containsKey(partition)))
+                .map(PartitionId::topic)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Lists the topics in which every partition is empty or was read to its end by some group. */
+    public Set<String> listDrainedTopics() {
+        Set<String> drainedTopics = new TreeSet<>(view.endOffsetSums().keySet());
+        drainedTopics.removeAll(listUnreadTopics());
+        return drainedTopics;
+    }
+
+    /** Describes the lag of each group that has one. */
+    public Map<String, String> describeLags() {
+        return view.groups().stream()
+                .filter(group -> lagByGroup.containsKey(group.name()))
+                .collect(Collectors.toMap(GroupState::name, group -> describeLag(group, totalLag(group))));
+    }
+
+    private static Map<PartitionId, Long> computeLagByPartition(LogReader logReader, ConsumptionSnapshot view, GroupState group) {
+        Map<PartitionId, Long> lagByPartition = new TreeMap<>();
+        view.findUnreadPartitions(group).forEach((partition, position) -> {
+            long end = view.logSpanOf(partition).end();
+            if (end - position > MAX_MARKER_OFFSETS || !logReader.hasNoRecordsBetween(partition, position, end)) {
+                lagByPartition.put(partition, end - position);
+            }
+        });
+        return lagByPartition;
+    }
+
+    Progress toProgress() {
+        List<Progress.Part> parts = new ArrayList<>();
+        long totalRemaining = 0;
+        for (GroupState group : view.groups()) {
+            long groupLag = totalLag(group);
+            totalRemaining += groupLag;
+            parts.add(new Progress.Part(group.name(), describeLag(group, groupLag), fractionRead(group, groupLag)));
+        }
+        return new Progress(
+                lagByGroup.size() + " of " + view.groups().size() + " groups have records to read, " + totalRemaining + " in all",
+                OptionalDouble.empty(),
+                parts);
+    }
+
+    private long totalLag(GroupState group) {
+        return lagByGroup.getOrDefault(group.name(), Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    private String describeLag(GroupState group, long groupLag) {
+        if (groupLag == 0) {
+            return "has read everything";
+        }
+        String lagText = "lags by " + groupLag + " in "
+                + Plurals.format(lagByGroup.getOrDefault(group.name(), Map.of()).size(), "partition");
+        return group.hasMembers() ? lagText : lagText + " and has no active member: start its consumers";
+    }
+
+    private OptionalDouble fractionRead(GroupState group, long groupLag) {
+        long totalOffsets = view.logs().entrySet().stream()
+                .filter(log -> group.topics().contains(log.getKey().topic()))
+                .mapToLong(log -> log.getValue().end() - log.getValue().start())
+                .sum();
+        return OptionalDouble.of(totalOffsets == 0 ? 1 : Math.max(0, 1 - (double) groupLag / totalOffsets));
+    }
+}

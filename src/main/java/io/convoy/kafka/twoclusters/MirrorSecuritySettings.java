@@ -1,0 +1,144 @@
+package io.convoy.kafka.twoclusters;
+
+import io.convoy.base.KubernetesSecretName;
+import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.KafkaSecurity;
+import io.convoy.inventory.model.KafkaSecurity.Store;
+import io.convoy.kafka.client.ClientSettings;
+import io.convoy.kafka.client.KafkaConnection;
+import io.convoy.kafka.client.KeyStoreChecker;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Builds MirrorMaker's security properties for one cluster. They contain variables that MirrorMaker resolves on its own
+ * machine, so that no secret appears in a plan, in the database or in an order to the provisioner.
+ */
+record MirrorSecuritySettings(KafkaConnection connection) {
+
+    private static final String PROVIDER_PACKAGE = "org.apache.kafka.common.config.provider.";
+
+    /**
+     * A variable for Kafka's configuration providers.
+     *
+     * @param text the variable as it is written in the properties
+     * @param source a description of the file or environment variable that must hold its value
+     */
+    private record ConfigVariable(String text, String source) {
+
+        /**
+         * Creates the variable for a secret reference.
+         *
+         * @param suffix the text that is appended to the reference's name; MirrorMaker reads the user and the password
+         *     separately, whereas Convoy reads both from one secret
+         */
+        static ConfigVariable of(SecretReference reference, String suffix) {
+            Optional<KubernetesSecretName> secret = KubernetesSecretName.of(reference);
+            if (secret.isPresent()) {
+                return ofMountedSecret(secret.get(), suffix);
+            }
+            String location = reference.value().substring(reference.value().indexOf(':') + 1);
+            if (reference.value().startsWith("env:")) {
+                String name = location + suffix.toUpperCase(java.util.Locale.ROOT);
+                return new ConfigVariable("${env:" + name + "}", "the environment variable " + name);
+            }
+            int slash = location.lastIndexOf('/');
+            String file = location + suffix.replace('_', '.');
+            return new ConfigVariable(
+                    "${directory:" + file.substring(0, Math.max(slash, 1)) + ":" + file.substring(slash + 1) + "}",
+                    "the file " + file);
+        }
+
+        /** MirrorMaker does not ask Kubernetes: it reads the Secret's keys as files, as a volume presents them. */
+        private static ConfigVariable ofMountedSecret(KubernetesSecretName secret, String suffix) {
+            String directory = "/etc/convoy/" + secret.namespace() + "/" + secret.name();
+            String file = secret.key()
+                    .map(key -> key + suffix.replace('_', '.'))
+                    .orElse(suffix.equals("_user") ? "username" : "password");
+            return new ConfigVariable("${directory:" + directory + ":" + file + "}", "the file " + directory + "/" + file);
+        }
+    }
+
+    /** Returns the security properties, prefixed with the cluster's alias; empty for an unsecured cluster. */
+    public Map<String, String> buildProperties(String clusterAlias) {
+        Map<String, String> properties = new TreeMap<>();
+        KafkaSecurity security = connection.security();
+        if (security.equals(KafkaSecurity.NONE)) {
+            return properties;
+        }
+        properties.put("security.protocol", security.protocol().name());
+        security.mechanism().ifPresent(mechanism -> {
+            properties.put("sasl.mechanism", mechanism.toString());
+            properties.put("sasl.jaas.config", ClientSettings.formatJaasConfig(mechanism, credentialVariable("_user"), credentialVariable("_password")));
+        });
+        security.trustStore().ifPresent(store -> putStore(properties, "ssl.truststore", store));
+        security.keyStore().ifPresent(store -> {
+            putStore(properties, "ssl.keystore", store);
+            findPasswordVariable(store).ifPresent(variable -> properties.put("ssl.key.password", variable.text()));
+        });
+        Map<String, String> prefixed = new TreeMap<>();
+        properties.forEach((key, value) -> prefixed.put(clusterAlias + "." + key, value));
+        return prefixed;
+    }
+
+    private String credentialVariable(String suffix) {
+        return connection.credentials()
+                .map(reference -> ConfigVariable.of(reference, suffix).text())
+                .orElse("");
+    }
+
+    private static void putStore(Map<String, String> properties, String prefix, Store store) {
+        properties.put(prefix + ".location", store.path());
+        if (KeyStoreChecker.isPem(store)) {
+            properties.put(prefix + ".type", KeyStoreChecker.PEM);
+        } else {
+            findPasswordVariable(store).ifPresent(variable -> properties.put(prefix + ".password", variable.text()));
+        }
+    }
+
+    private static Optional<ConfigVariable> findPasswordVariable(Store store) {
+        return store.password().map(reference -> ConfigVariable.of(reference, ""));
+    }
+
+    /**
+     * Returns the configuration providers that resolve the variables in these properties; empty if there are no
+     * variables.
+     */
+    public static Map<String, String> buildProviderProperties(Map<String, String> properties) {
+        Map<String, String> providers = new TreeMap<>();
+        if (properties.values().stream().anyMatch(value -> value.contains("${env:"))) {
+            providers.put("config.providers.env.class", PROVIDER_PACKAGE + "EnvVarConfigProvider");
+        }
+        if (properties.values().stream().anyMatch(value -> value.contains("${directory:"))) {
+            providers.put("config.providers.directory.class", PROVIDER_PACKAGE + "DirectoryConfigProvider");
+        }
+        if (!providers.isEmpty()) {
+            providers.put(
+                    "config.providers",
+                    String.join(
+                            ",",
+                            providers.keySet().stream()
+                                    .map(key -> key.replaceAll("^config\\.providers\\.|\\.class$", ""))
+                                    .toList()));
+        }
+        return providers;
+    }
+
+    /** Describes the files and environment variables that must exist on MirrorMaker's machine. */
+    public TreeSet<String> listRequiredSecrets() {
+        TreeSet<String> requirements = new TreeSet<>();
+        connection.security().mechanism().flatMap(mechanism -> connection.credentials()).ifPresent(reference -> Stream.of(
+                        "_user", "_password")
+                .forEach(suffix -> requirements.add(ConfigVariable.of(reference, suffix).source())));
+        Stream.of(connection.security().trustStore(), connection.security().keyStore())
+                .flatMap(Optional::stream)
+                .forEach(store -> {
+                    requirements.add("the file " + store.path());
+                    findPasswordVariable(store).ifPresent(variable -> requirements.add(variable.source()));
+                });
+        return requirements;
+    }
+}

@@ -1,0 +1,76 @@
+package io.convoy.kafka.twoclusters;
+
+import io.convoy.base.Digest;
+import io.convoy.inventory.model.Plurals;
+import io.convoy.kafka.model.GroupState;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.ConsumptionSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The state of MirrorMaker's offset translation for the source's consumer groups.
+ *
+ * @param translatedGroups descriptions of the groups that have an offset in every partition, with the number of records
+ *     that they will read again
+ * @param missingByGroup the groups that lack offsets, each with the number of partitions
+ * @param digest a value that changes whenever a translated offset changes
+ */
+record OffsetTranslation(List<String> translatedGroups, Map<String, String> missingByGroup, String digest) {
+
+    static OffsetTranslation of(ConsumptionSnapshot source, ConsumptionSnapshot destination, String prefix) {
+        List<String> translatedGroups = new ArrayList<>();
+        Map<String, String> missingByGroup = new TreeMap<>();
+        StringBuilder offsets = new StringBuilder();
+        for (GroupState group : source.groups()) {
+            GroupState destinationGroup = destination
+                    .findGroup(group.name())
+                    .orElseGet(() -> new GroupState(group.name(), 0, Set.of(), Map.of()));
+            long requiredCount = listPartitionsToTranslate(source, group).size();
+            long missingCount = listPartitionsToTranslate(source, group).stream()
+                    .filter(partition -> !destinationGroup.committed().containsKey(toMirroredPartition(partition, prefix)))
+                    .count();
+            offsets.append(destinationGroup.name()).append(destinationGroup.committed());
+            if (missingCount > 0) {
+                missingByGroup.put(group.name(), "no translated offset in " + missingCount + " of " + requiredCount + " partitions");
+            } else if (requiredCount > 0) {
+                translatedGroups.add(group.name() + ": continues in " + Plurals.format(requiredCount, "partition") + ", with "
+                        + countRedeliveredRecords(source, destination, group, destinationGroup, prefix) + " records that it has already read");
+            }
+        }
+        return new OffsetTranslation(translatedGroups, missingByGroup, Digest.of(offsets.toString()).brief());
+    }
+
+    static PartitionId toMirroredPartition(PartitionId partition, String prefix) {
+        return new PartitionId(prefix + partition.topic(), partition.partition());
+    }
+
+    /**
+     * Lists the partitions that need a translated offset. A partition of which the group has read nothing needs none,
+     * because the group starts at its beginning.
+     */
+    private static List<PartitionId> listPartitionsToTranslate(ConsumptionSnapshot source, GroupState group) {
+        return group.committed().entrySet().stream()
+                .filter(committed -> Optional.ofNullable(source.logs().get(committed.getKey()))
+                        .filter(log -> !log.isEmpty() && committed.getValue() > log.start())
+                        .isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static long countRedeliveredRecords(
+            ConsumptionSnapshot source, ConsumptionSnapshot destination, GroupState group, GroupState destinationGroup, String prefix) {
+        return listPartitionsToTranslate(source, group).stream()
+                .mapToLong(partition -> {
+                    PartitionId mirrored = toMirroredPartition(partition, prefix);
+                    long sourceLag = source.logSpanOf(partition).lagFrom(group.committedOffset(partition));
+                    long destinationLag = destination.logSpanOf(mirrored).lagFrom(destinationGroup.committedOffset(mirrored));
+                    return Math.max(0, destinationLag - sourceLag);
+                })
+                .sum();
+    }
+}

@@ -1,0 +1,82 @@
+package io.convoy.kafka.zookeeper;
+
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.plan.model.KafkaStep.CleanMetadata;
+import io.convoy.plan.model.PlannedServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Finds the znodes of a ZooKeeper ensemble that do not belong to a given Kafka cluster. */
+public final class ExternalZnodes {
+
+    private static final String SYSTEM_ZNODE = "zookeeper";
+
+    /** The znodes that a Kafka cluster without a chroot keeps directly below the root. */
+    private static final Set<String> KAFKA_ROOT_ZNODES = Set.of(
+            "admin",
+            "brokers",
+            "cluster",
+            "config",
+            "consumers",
+            "controller",
+            "controller_epoch",
+            "delegation_token",
+            "feature",
+            "isr_change_notification",
+            "kafka-acl",
+            "kafka-acl-changes",
+            "kafka-acl-extended",
+            "kafka-acl-extended-changes",
+            "latest_producer_id_block",
+            "log_dir_event_notification",
+            "migration");
+
+    private ExternalZnodes() {}
+
+    /** Returns, for each path that the step would delete, whether the old ensemble has that path too. */
+    public static Map<String, Boolean> findOriginals(CleanMetadata segment) {
+        List<String> externalPaths;
+        try (ZnodeClient newEnsemble =
+                ZnodeClient.connect(segment.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
+            externalPaths = findPaths(newEnsemble, segment.chroot());
+        }
+        Map<String, Boolean> existsInOldEnsemble = new TreeMap<>();
+        if (!externalPaths.isEmpty()) {
+            try (ZnodeClient oldEnsemble =
+                    ZnodeClient.connect(segment.others().stream().map(Endpoint::parse).toList())) {
+                oldEnsemble.sync();
+                externalPaths.stream()
+                        .filter(path -> !path.startsWith(SeparationProbe.PROBE_PREFIX))
+                        .forEach(path -> existsInOldEnsemble.put(path, oldEnsemble.exists(path)));
+            }
+        }
+        return existsInOldEnsemble;
+    }
+
+    /** Returns the topmost paths that contain nothing of the cluster, searching from the root down to its chroot. */
+    static List<String> findPaths(ZnodeClient znodes, String chroot) {
+        List<String> externalPaths = new ArrayList<>();
+        String parent = "/";
+        for (String segment : chroot.substring(1).split("/", -1)) {
+            for (String child : znodes.listChildren(parent)) {
+                if (!belongsToClusterOrZooKeeper(child, segment, parent)) {
+                    externalPaths.add(childPath(parent, child));
+                }
+            }
+            parent = childPath(parent, segment);
+        }
+        return externalPaths;
+    }
+
+    private static boolean belongsToClusterOrZooKeeper(String child, String segment, String parent) {
+        boolean isSystemZnode = parent.equals("/") && child.equals(SYSTEM_ZNODE);
+        return isSystemZnode || (segment.isEmpty() ? KAFKA_ROOT_ZNODES.contains(child) : child.equals(segment));
+    }
+
+    private static String childPath(String parent, String child) {
+        return parent.equals("/") ? "/" + child : parent + "/" + child;
+    }
+}

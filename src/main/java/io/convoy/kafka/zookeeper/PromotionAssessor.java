@@ -1,0 +1,76 @@
+package io.convoy.kafka.zookeeper;
+
+import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.kafka.client.KafkaAccessException;
+import io.convoy.kafka.model.EnsembleConfig;
+import io.convoy.kafka.model.EnsembleView;
+import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.zookeeper.PromotionAssessment.EnsembleMembership;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Determines whether a ZooKeeper ensemble's votes can be transferred to new servers. It changes nothing. */
+final class PromotionAssessor {
+
+    private PromotionAssessor() {}
+
+    /**
+     * Assesses the ensemble. No server is contacted if the inventory rules out the transfer, or if the ensemble is
+     * unhealthy, which blocks the plan anyway.
+     */
+    static PromotionAssessment assess(KafkaMetadata source, EnsembleView view) {
+        PromotionAssessment inventoryAssessment = PromotionAssessment.fromInventory(source);
+        if (!inventoryAssessment.isPossible()) {
+            return inventoryAssessment;
+        }
+        if (!view.nonVotingServers().isEmpty()) {
+            return inventoryAssessment.withBlockers(List.of(new MigrationBlocker("Not all of its servers vote", "Start them again.")));
+        }
+        PromotionAssessment promotion = PromotionAssessment.fromMembership(readMembership(source));
+        return promotion.isPossible()
+                ? promotion.withBlockers(checkSuperuserAccess(source, source.credentials().orElseThrow()))
+                : promotion;
+    }
+
+    private static EnsembleMembership readMembership(KafkaMetadata source) {
+        List<Endpoint> unresponsiveServers = new ArrayList<>();
+        SortedMap<Integer, Endpoint> servers = new TreeMap<>();
+        List<EnsembleConfig> configs = new ArrayList<>();
+        for (Endpoint server : source.servers()) {
+            OptionalInt serverId = FourLetterCommands.readServerId(server);
+            if (serverId.isPresent() && FourLetterCommands.readClientAddresses(server).isPresent()) {
+                servers.put(serverId.getAsInt(), server);
+                configs.add(FourLetterCommands.readMembership(server));
+            } else {
+                unresponsiveServers.add(server);
+            }
+        }
+        return new EnsembleMembership(unresponsiveServers, servers, configs, findExternalPaths(source));
+    }
+
+    private static List<String> findExternalPaths(KafkaMetadata source) {
+        try (ZnodeClient znodes = ZnodeClient.connect(source.servers())) {
+            return ExternalZnodes.findPaths(znodes, source.chroot().orElse("/"));
+        }
+    }
+
+    /** Checks on every server that the superuser may reconfigure, because any of them may receive the real request. */
+    private static List<MigrationBlocker> checkSuperuserAccess(KafkaMetadata source, SecretReference credentials) {
+        List<MigrationBlocker> blockers = new ArrayList<>();
+        for (Endpoint server : source.servers()) {
+            try (EnsembleAdmin admin = EnsembleAdmin.connect(List.of(server), credentials)) {
+                admin.checkReconfigurationAllowed()
+                        .filter(blocker -> !blockers.contains(blocker))
+                        .ifPresent(blockers::add);
+            } catch (KafkaAccessException e) {
+                return List.of(new MigrationBlocker(String.valueOf(e.getMessage()), "Correct that, then plan again."));
+            }
+        }
+        return blockers;
+    }
+}

@@ -1,0 +1,59 @@
+package io.convoy.kafka.zookeeper;
+
+import io.convoy.base.RunId;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.kafka.model.ZooKeeperServerState;
+import io.convoy.plan.model.PlannedServer;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Tests whether writes to one ZooKeeper ensemble reach another, by writing an ephemeral znode to each. It leaves no
+ * data behind.
+ */
+record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers, RunId run) {
+
+    static final String PROBE_PREFIX = "/convoy-probe-";
+
+    SeparationEvidence collectEvidence() {
+        List<Endpoint> servers = newServers.stream().map(PlannedServer::parsedEndpoint).toList();
+        List<Endpoint> serversThatSawProbe = Stream.concat(
+                        findServersSeeingProbe("own", servers, oldServers).stream(), findServersSeeingProbe("other", oldServers, servers).stream())
+                .toList();
+        return readEnsembleState(newServers, serversThatSawProbe);
+    }
+
+    /** Reads the states, memberships and leader counters that the ensemble's servers report. */
+    static SeparationEvidence readEnsembleState(List<PlannedServer> newServers, List<Endpoint> serversThatSawProbe) {
+        List<Endpoint> servers = newServers.stream().map(PlannedServer::parsedEndpoint).toList();
+        List<ZooKeeperServerState> states =
+                servers.stream().map(FourLetterCommands::readState).toList();
+        Map<String, String> leaderCounters = states.stream()
+                .filter(state -> state.hasMode(ZooKeeperServerState.ServerMode.LEADER))
+                .findFirst()
+                .map(leader -> FourLetterCommands.readCounters(leader.endpoint()))
+                .orElse(Map.of());
+        return new SeparationEvidence(
+                newServers, servers.stream().map(FourLetterCommands::readMembership).toList(), states, leaderCounters, serversThatSawProbe);
+    }
+
+    /**
+     * Writes a znode through one group of servers, and returns the servers of the other group that see it after
+     * catching up with their leader.
+     */
+    private List<Endpoint> findServersSeeingProbe(String side, List<Endpoint> writeServers, List<Endpoint> readServers) {
+        String probePath = PROBE_PREFIX + side + "-" + run;
+        try (ZnodeClient znodes = ZnodeClient.connect(writeServers)) {
+            znodes.createEphemeral(probePath);
+            return readServers.stream().filter(server -> seesProbe(server, probePath)).toList();
+        }
+    }
+
+    private static boolean seesProbe(Endpoint server, String probePath) {
+        try (ZnodeClient znodes = ZnodeClient.connect(server)) {
+            znodes.sync();
+            return znodes.exists(probePath);
+        }
+    }
+}
