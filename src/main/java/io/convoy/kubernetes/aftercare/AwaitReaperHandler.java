@@ -3,9 +3,9 @@ package io.convoy.kubernetes.aftercare;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.KubernetesStep.AwaitReaper;
 import jakarta.inject.Singleton;
@@ -19,12 +19,12 @@ import java.util.List;
 @Singleton
 final class AwaitReaperHandler implements StatelessHandler<AwaitReaper> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    AwaitReaperHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    AwaitReaperHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -34,22 +34,22 @@ final class AwaitReaperHandler implements StatelessHandler<AwaitReaper> {
 
     @Override
     public Outcome advance(AwaitReaper step, StepContext context) {
-        return PatientLook.patiently(() -> {
+        return ApiErrorPolicy.runPoll(() -> {
             Resource cluster =
-                    Sides.of(context.cluster(), clusters).fresh().existing().resource();
-            List<String> reapers = cluster.entries("status", "datacenters").entrySet().stream()
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target().requireCluster().resource();
+            List<String> reaperStatuses = cluster.entriesAt("status", "datacenters").entrySet().stream()
                     .flatMap(datacenter -> datacenter
                             .getValue()
-                            .text("reaper", "progress")
+                            .textAt("reaper", "progress")
                             .map(progress -> "Reaper of " + datacenter.getKey() + " is " + progress)
                             .stream())
                     .toList();
-            if (reapers.isEmpty()) {
-                return Outcome.waiting("k8ssandra-operator has not started Reaper yet", LOOK_AGAIN);
+            if (reaperStatuses.isEmpty()) {
+                return Outcome.waiting("k8ssandra-operator has not started Reaper yet", POLL_INTERVAL);
             }
-            return reapers.stream().allMatch(reaper -> reaper.endsWith(" Running"))
-                    ? new Outcome.Done(reapers)
-                    : Outcome.waiting(String.join("; ", reapers), LOOK_AGAIN);
+            return reaperStatuses.stream().allMatch(status -> status.endsWith(" Running"))
+                    ? new Outcome.Done(reaperStatuses)
+                    : Outcome.waiting(String.join("; ", reaperStatuses), POLL_INTERVAL);
         });
     }
 }

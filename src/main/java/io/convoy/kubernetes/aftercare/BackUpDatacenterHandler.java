@@ -8,9 +8,9 @@ import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -26,14 +26,14 @@ import java.util.Optional;
  * from the MedusaBackup of the same name, which reflects what Medusa lists in its storage.
  */
 @Singleton
-final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, BackUpDatacenterHandler.Failures> {
+final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, BackUpDatacenterHandler.BackupFailures> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    BackUpDatacenterHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    BackUpDatacenterHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -42,64 +42,64 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
     }
 
     @Override
-    public Class<Failures> memoryType() {
-        return Failures.class;
+    public Class<BackupFailures> memoryType() {
+        return BackupFailures.class;
     }
 
     @Override
-    public Outcome advance(BackUpDatacenter step, StepContext context, StepMemory<Failures> memory) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
-            K8ssandraDatacenter datacenter = side.datacenter(step.datacenter());
-            int failures = memory.get().map(Failures::count).orElse(0);
+    public Outcome advance(BackUpDatacenter step, StepContext context, StepMemory<BackupFailures> memory) {
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
+            int failureCount = memory.get().map(BackupFailures::count).orElse(0);
             // A backup name must be unique among all datacenters that share a storage bucket.
             String name = "convoy-"
-                    + Digest.of(context.run() + " " + step.datacenter()).brief() + "-" + failures;
-            Outcome outcome = follow(side.api(), datacenter, name);
+                    + Digest.of(context.run() + " " + step.datacenter()).brief() + "-" + failureCount;
+            Outcome outcome = startOrCheckBackup(side.api(), datacenter, name);
             if (outcome instanceof Outcome.Failed) {
-                memory.set(new Failures(failures + 1));
+                memory.set(new BackupFailures(failureCount + 1));
             }
             return outcome;
         });
     }
 
-    private static Outcome follow(KubernetesApi api, K8ssandraDatacenter datacenter, String name) {
+    private static Outcome startOrCheckBackup(KubernetesApi api, K8ssandraDatacenter datacenter, String name) {
         Optional<Resource> job = api.find(ResourceKind.MEDUSA_BACKUP_JOB, datacenter.namespace(), name);
         if (job.isEmpty()) {
-            api.apply(ResourceKind.MEDUSA_BACKUP_JOB, job(datacenter, name));
-            return Outcome.waiting("Asked Medusa for the backup " + name, LOOK_AGAIN);
+            api.apply(ResourceKind.MEDUSA_BACKUP_JOB, buildBackupJob(datacenter, name));
+            return Outcome.waiting("Asked Medusa for the backup " + name, POLL_INTERVAL);
         }
-        List<String> failed = job.get().texts("status", "failed");
-        if (!failed.isEmpty() && job.get().has("status", "finishTime")) {
-            return Outcome.retry("The backup " + name + " failed on " + String.join(", ", failed)
+        List<String> failedPods = job.get().textsAt("status", "failed");
+        if (!failedPods.isEmpty() && job.get().hasValueAt("status", "finishTime")) {
+            return Outcome.retry("The backup " + name + " failed on " + String.join(", ", failedPods)
                     + ": see the log of their container medusa");
         }
-        int finished = job.get().texts("status", "finished").size();
-        String detail = finished + " of " + datacenter.size() + " pods are in the backup " + name
+        int finishedCount = job.get().textsAt("status", "finished").size();
+        String detail = finishedCount + " of " + datacenter.size() + " pods are in the backup " + name
                 + ", which Medusa does not list yet";
         return api.find(ResourceKind.MEDUSA_BACKUP, datacenter.namespace(), name)
-                .filter(backup -> backup.has("status", "finishTime"))
-                .map(backup -> judge(backup, datacenter.size()))
+                .filter(backup -> backup.hasValueAt("status", "finishTime"))
+                .map(backup -> checkBackup(backup, datacenter.size()))
                 .orElseGet(() -> new Outcome.Waiting(
-                        Progress.of(detail, (double) finished / datacenter.size(), List.of()), LOOK_AGAIN));
+                        Progress.of(detail, (double) finishedCount / datacenter.size(), List.of()), POLL_INTERVAL));
     }
 
-    private static Outcome judge(Resource backup, int nodes) {
-        int finished = backup.number("status", "finishedNodes").orElse(0);
-        String listed = "Medusa lists the backup " + backup.name() + " with " + finished + " of "
-                + Plurals.format(nodes, "node")
-                + backup.text("status", "totalSize").map(size -> ", " + size).orElse("");
-        return finished < nodes ? Outcome.retry(listed) : Outcome.done(listed);
+    private static Outcome checkBackup(Resource backup, int nodeCount) {
+        int finishedCount = backup.intAt("status", "finishedNodes").orElse(0);
+        String summary = "Medusa lists the backup " + backup.name() + " with " + finishedCount + " of "
+                + Plurals.format(nodeCount, "node")
+                + backup.textAt("status", "totalSize").map(size -> ", " + size).orElse("");
+        return finishedCount < nodeCount ? Outcome.retry(summary) : Outcome.done(summary);
     }
 
-    private static Resource job(K8ssandraDatacenter datacenter, String name) {
+    private static Resource buildBackupJob(K8ssandraDatacenter datacenter, String name) {
         return new Resource(Map.of(
                 "apiVersion", ResourceKind.MEDUSA_BACKUP_JOB.apiVersion(),
-                "kind", ResourceKind.MEDUSA_BACKUP_JOB.word(),
+                "kind", ResourceKind.MEDUSA_BACKUP_JOB.kindName(),
                 "metadata", Map.of("name", name, "namespace", datacenter.namespace()),
                 "spec", Map.of("cassandraDatacenter", datacenter.resourceName())));
     }
 
     /** The number of failed backups of this step. It gives each retry a new backup name. */
-    record Failures(int count) {}
+    record BackupFailures(int count) {}
 }

@@ -4,10 +4,10 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.KubernetesApi;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Permission;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.RbacPermission;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.Release;
 import io.convoy.plan.model.KubernetesStep.ReportReleases;
@@ -27,12 +27,12 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
      * The revision statuses that {@code helm uninstall --keep-history} leaves. A failed or pending release still has
      * its resources.
      */
-    private static final Set<String> HISTORY = Set.of("superseded", "uninstalled");
+    private static final Set<String> HISTORY_STATUSES = Set.of("superseded", "uninstalled");
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    ReportReleasesHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    ReportReleasesHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -42,30 +42,30 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
 
     @Override
     public Outcome advance(ReportReleases step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            KubernetesApi old = Sides.of(context.cluster(), clusters).old().api();
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesApi sourceApi = KubernetesSides.of(context.cluster(), kubernetesClients).source().api();
             return new Outcome.Done(step.releases().stream()
-                    .map(release -> "The Helm release " + release + " " + standing(old, release))
+                    .map(release -> "The Helm release " + release + " " + describeRelease(sourceApi, release))
                     .toList());
         });
     }
 
-    private static String standing(KubernetesApi api, Release release) {
+    private static String describeRelease(KubernetesApi api, Release release) {
         String namespace = release.namespace();
-        String words = release.name() + " --namespace " + namespace;
-        String left = "is left. When no other cluster needs it: helm uninstall " + words;
-        if (api.may(new Permission("list", ResourceKind.SECRET, namespace))) {
+        String helmArguments = release.name() + " --namespace " + namespace;
+        String stillInstalled = "is left. When no other cluster needs it: helm uninstall " + helmArguments;
+        if (api.isAllowed(new RbacPermission("list", ResourceKind.SECRET, namespace))) {
             Map<String, String> labels = Map.of("owner", "helm", "name", release.name());
             return api.list(ResourceKind.SECRET, namespace, labels).stream()
-                            .allMatch(revision -> revision.label("status")
-                                    .filter(HISTORY::contains)
+                            .allMatch(revision -> revision.findLabel("status")
+                                    .filter(HISTORY_STATUSES::contains)
                                     .isPresent())
                     ? "is gone"
-                    : left;
+                    : stillInstalled;
         }
-        boolean runs = api.may(new Permission("list", ResourceKind.DEPLOYMENT, namespace))
+        boolean hasDeployment = api.isAllowed(new RbacPermission("list", ResourceKind.DEPLOYMENT, namespace))
                 && api.list(ResourceKind.DEPLOYMENT, namespace).stream()
-                        .anyMatch(deployment -> deployment.release().equals(Optional.of(release)));
-        return runs ? left : "may be left; Convoy may not read Helm's records. Look with: helm status " + words;
+                        .anyMatch(deployment -> deployment.helmRelease().equals(Optional.of(release)));
+        return hasDeployment ? stillInstalled : "may be left; Convoy may not read Helm's records. Look with: helm status " + helmArguments;
     }
 }

@@ -5,11 +5,11 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.KubernetesTrouble;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.PodHttp;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesException;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.PodHttpClient;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import jakarta.inject.Singleton;
@@ -23,14 +23,14 @@ import java.util.TreeMap;
  * because a NetworkPolicy may admit Prometheus and not Convoy.
  */
 @Singleton
-final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMetricsHandler.Scraped> {
+final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMetricsHandler.ScrapeResults> {
 
-    private static final String NONE = "showed Convoy NO metrics; check its target in Prometheus. ";
+    private static final String NO_METRICS = "showed Convoy NO metrics; check its target in Prometheus. ";
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    ScrapeMetricsHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    ScrapeMetricsHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -39,45 +39,45 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
     }
 
     @Override
-    public Class<Scraped> memoryType() {
-        return Scraped.class;
+    public Class<ScrapeResults> memoryType() {
+        return ScrapeResults.class;
     }
 
     @Override
-    public Outcome advance(ScrapeMetrics step, StepContext context, StepMemory<Scraped> memory) {
-        return PatientLook.patiently(() -> {
-            Map<String, String> said =
-                    new TreeMap<>(memory.get().map(Scraped::byPod).orElse(Map.of()));
+    public Outcome advance(ScrapeMetrics step, StepContext context, StepMemory<ScrapeResults> memory) {
+        return ApiErrorPolicy.runPoll(() -> {
+            Map<String, String> resultsByPod =
+                    new TreeMap<>(memory.get().map(ScrapeResults::byPod).orElse(Map.of()));
             Map<String, Endpoint> pods =
-                    pods(Sides.of(context.cluster(), clusters).fresh());
+                    listMetricsEndpoints(KubernetesSides.of(context.cluster(), kubernetesClients).target());
             pods.entrySet().stream()
-                    .filter(pod -> !said.containsKey(pod.getKey()))
+                    .filter(pod -> !resultsByPod.containsKey(pod.getKey()))
                     .findFirst()
-                    .ifPresent(pod -> said.put(pod.getKey(), pod.getKey() + " " + scrape(pod.getValue())));
-            memory.set(new Scraped(said));
-            return said.keySet().containsAll(pods.keySet())
-                    ? new Outcome.Done(List.copyOf(said.values()))
-                    : Outcome.waiting(said.size() + " of " + pods.size() + " pods were asked", Duration.ZERO);
+                    .ifPresent(pod -> resultsByPod.put(pod.getKey(), pod.getKey() + " " + scrapePod(pod.getValue())));
+            memory.set(new ScrapeResults(resultsByPod));
+            return resultsByPod.keySet().containsAll(pods.keySet())
+                    ? new Outcome.Done(List.copyOf(resultsByPod.values()))
+                    : Outcome.waiting(resultsByPod.size() + " of " + pods.size() + " pods were asked", Duration.ZERO);
         });
     }
 
-    private static Map<String, Endpoint> pods(Sides.Side side) {
+    private static Map<String, Endpoint> listMetricsEndpoints(KubernetesSides.KubernetesSide side) {
         Map<String, Endpoint> pods = new TreeMap<>();
-        for (K8ssandraDatacenter datacenter : side.existing().datacenters()) {
-            datacenter.metricsPort().ifPresent(port -> side.pods(datacenter)
+        for (K8ssandraDatacenter datacenter : side.requireCluster().datacenters()) {
+            datacenter.metricsPort().ifPresent(port -> side.listPods(datacenter)
                     .forEach(pod -> pods.put(pod.pod(), new Endpoint(pod.address(), Integer.parseInt(port)))));
         }
         return pods;
     }
 
-    private static String scrape(Endpoint pod) {
+    private static String scrapePod(Endpoint pod) {
         try {
-            PodHttp.Answer answer = PodHttp.PLAIN.send("GET", pod, "/metrics");
-            return answer.text().contains("# TYPE ")
+            PodHttpClient.PodResponse response = PodHttpClient.PLAIN.send("GET", pod, "/metrics");
+            return response.text().contains("# TYPE ")
                     ? "shows metrics at " + pod
-                    : NONE + pod + " answered " + answer.status() + " without any";
-        } catch (KubernetesTrouble e) {
-            return NONE + e.getMessage();
+                    : NO_METRICS + pod + " answered " + response.status() + " without any";
+        } catch (KubernetesException e) {
+            return NO_METRICS + e.getMessage();
         }
     }
 
@@ -86,5 +86,5 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
      *
      * @param byPod a line of evidence for each pod that has been scraped
      */
-    record Scraped(Map<String, String> byPod) {}
+    record ScrapeResults(Map<String, String> byPod) {}
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 final class ForwardedSocket extends Socket {
 
-    private final List<Closeable> behind = new CopyOnWriteArrayList<>();
+    private final List<Closeable> resources = new CopyOnWriteArrayList<>();
 
     private ForwardedSocket() {}
 
@@ -30,33 +30,33 @@ final class ForwardedSocket extends Socket {
      *
      * @param forwarder starts relaying the other end, and returns the handle that stops it
      */
-    static Socket open(Function<SocketChannel, Closeable> forwarding) {
+    static Socket open(Function<SocketChannel, Closeable> forwarder) {
         ForwardedSocket socket = new ForwardedSocket();
         try {
-            socket.behind.add(0, forwarding.apply(socket.otherEnd()));
+            socket.resources.add(0, forwarder.apply(socket.connectToPeer()));
             return socket;
         } catch (IOException | KubernetesClientException e) {
             Utils.closeQuietly(socket);
-            throw new KubernetesTrouble("No port could be forwarded: " + e.getMessage(), false);
+            throw new KubernetesException("No port could be forwarded: " + e.getMessage(), false);
         }
     }
 
-    private SocketChannel otherEnd() throws IOException {
-        try (ServerSocketChannel door = ServerSocketChannel.open()) {
-            connect(door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+    private SocketChannel connectToPeer() throws IOException {
+        try (ServerSocketChannel listener = ServerSocketChannel.open()) {
+            connect(listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .getLocalAddress());
-            SocketChannel end = door.accept();
-            behind.add(end);
-            if (!end.getRemoteAddress().equals(getLocalSocketAddress())) {
+            SocketChannel peer = listener.accept();
+            resources.add(peer);
+            if (!peer.getRemoteAddress().equals(getLocalSocketAddress())) {
                 throw new IOException("another process on this machine has connected first");
             }
-            return end.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            return peer.setOption(StandardSocketOptions.TCP_NODELAY, true);
         }
     }
 
     @Override
     public synchronized void close() throws IOException {
-        Utils.closeQuietly(behind);
+        Utils.closeQuietly(resources);
         super.close();
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 public interface KubernetesApi {
 
     /** The namespace argument that selects all namespaces. */
-    String EVERYWHERE = "";
+    String ALL_NAMESPACES = "";
 
     /** Returns the version of the API server, for example {@code v1.31.2}. */
     String version();
@@ -23,7 +23,7 @@ public interface KubernetesApi {
      * Returns whether the cluster serves this kind in this API version. A custom kind exists once its operator is
      * installed.
      */
-    boolean knows(ResourceKind kind);
+    boolean supportsKind(ResourceKind kind);
 
     Optional<Resource> find(ResourceKind kind, String namespace, String name);
 
@@ -47,11 +47,11 @@ public interface KubernetesApi {
     void delete(ResourceKind kind, String namespace, String name);
 
     /** Returns whether Convoy's Kubernetes user has this permission. */
-    boolean may(Permission permission);
+    boolean isAllowed(RbacPermission permission);
 
     /**
      * Opens a connection to a port on a pod's loopback interface, like {@code kubectl port-forward}. It closes at once
      * if nothing listens on that port.
      */
-    Socket forward(String namespace, String pod, int port);
+    Socket openPortForward(String namespace, String pod, int port);
 }

@@ -5,9 +5,9 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
@@ -28,17 +28,17 @@ import java.util.stream.Collectors;
  * shown in the step's progress.
  */
 @Singleton
-final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyClusterHandler.Applied> {
+final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyClusterHandler.AppliedManifest> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
     /** The step memory, which records when the manifest was applied. */
-    record Applied(Instant at) {}
+    record AppliedManifest(Instant at) {}
 
-    ApplyClusterHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    ApplyClusterHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -47,60 +47,60 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
     }
 
     @Override
-    public Class<Applied> memoryType() {
-        return Applied.class;
+    public Class<AppliedManifest> memoryType() {
+        return AppliedManifest.class;
     }
 
     @Override
-    public Outcome advance(ApplyCluster step, StepContext context, StepMemory<Applied> memory) {
-        return PatientLook.patiently(() -> {
+    public Outcome advance(ApplyCluster step, StepContext context, StepMemory<AppliedManifest> memory) {
+        return ApiErrorPolicy.runPoll(() -> {
             Resource manifest = new Resource(step.manifest());
-            Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
-            Optional<K8ssandraCluster> found = side.api()
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            Optional<K8ssandraCluster> existing = side.api()
                     .find(ResourceKind.K8SSANDRA_CLUSTER, manifest.namespace(), manifest.name())
                     .map(K8ssandraCluster::new);
-            if (found.filter(cluster -> cluster.resource().isBeingDeleted()).isPresent()) {
+            if (existing.filter(cluster -> cluster.resource().isBeingDeleted()).isPresent()) {
                 return Outcome.waiting(
-                        "An earlier K8ssandraCluster " + manifest.name() + " is still being deleted", LOOK_AGAIN);
+                        "An earlier K8ssandraCluster " + manifest.name() + " is still being deleted", POLL_INTERVAL);
             }
-            if (found.isEmpty() || memory.get().isEmpty()) {
+            if (existing.isEmpty() || memory.get().isEmpty()) {
                 side.api().apply(ResourceKind.K8SSANDRA_CLUSTER, manifest);
-                memory.set(new Applied(context.now()));
-                return Outcome.waiting("The K8ssandraCluster " + manifest.name() + " was applied", LOOK_AGAIN);
+                memory.set(new AppliedManifest(context.now()));
+                return Outcome.waiting("The K8ssandraCluster " + manifest.name() + " was applied", POLL_INTERVAL);
             }
-            return judge(found.get(), side);
+            return checkReadiness(existing.get(), side);
         });
     }
 
-    private static Outcome judge(K8ssandraCluster cluster, Sides.Side side) {
+    private static Outcome checkReadiness(K8ssandraCluster cluster, KubernetesSides.KubernetesSide side) {
         List<Progress.Part> parts = new ArrayList<>();
-        List<String> missing = new ArrayList<>();
-        int started = 0;
-        int all = 0;
+        List<String> pendingReasons = new ArrayList<>();
+        int startedNodes = 0;
+        int totalNodes = 0;
         for (K8ssandraDatacenter planned : cluster.datacenters()) {
             Optional<CassandraDatacenter> datacenter = side.api()
                     .find(ResourceKind.CASSANDRA_DATACENTER, planned.namespace(), planned.resourceName())
                     .map(CassandraDatacenter::new);
-            Optional<String> why = datacenter
-                    .map(CassandraDatacenter::missing)
+            Optional<String> pendingReason = datacenter
+                    .map(CassandraDatacenter::findNotReadyReason)
                     .orElseGet(() -> Optional.of("k8ssandra-operator has not created it yet"));
-            why.ifPresent(reason -> missing.add(planned.resourceName() + ": " + reason));
+            pendingReason.ifPresent(reason -> pendingReasons.add(planned.resourceName() + ": " + reason));
             List<CassandraDatacenter.PodNode> nodes =
                     datacenter.map(CassandraDatacenter::nodes).orElse(List.of());
             nodes.forEach(node -> parts.add(new Progress.Part(node.pod(), node.address(), OptionalDouble.empty())));
-            started += Math.min(nodes.size(), planned.size());
-            all += planned.size();
+            startedNodes += Math.min(nodes.size(), planned.size());
+            totalNodes += planned.size();
         }
-        cluster.filled()
+        cluster.rebuildingDatacenter()
                 .ifPresent(
-                        datacenter -> missing.add(datacenter + ": its operator is still rebuilding it in its own way"));
+                        datacenter -> pendingReasons.add(datacenter + ": its operator is still rebuilding it in its own way"));
         String error = cluster.error()
-                .map(said -> "; k8ssandra-operator says: " + said)
+                .map(message -> "; k8ssandra-operator says: " + message)
                 .orElse("");
-        if (!missing.isEmpty()) {
+        if (!pendingReasons.isEmpty()) {
             // The progress stops at 90 %, because a datacenter becomes ready some time after its last node has started.
-            double fraction = 0.9 * started / Math.max(1, all);
-            return new Outcome.Waiting(Progress.of(String.join("; ", missing) + error, fraction, parts), LOOK_AGAIN);
+            double fraction = 0.9 * startedNodes / Math.max(1, totalNodes);
+            return new Outcome.Waiting(Progress.of(String.join("; ", pendingReasons) + error, fraction, parts), POLL_INTERVAL);
         }
         return Outcome.done(
                 "The operators of " + cluster.name() + " report every datacenter as ready",

@@ -4,13 +4,13 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
-import io.convoy.kubernetes.operators.OperatorPauses;
+import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -24,14 +24,14 @@ import java.util.Map;
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
-    private final OperatorPauses pauses;
+    private final KubernetesClients kubernetesClients;
+    private final OperatorPauseManager pauseManager;
 
-    ClearClusterHandler(KubernetesClusters clusters, OperatorPauses pauses) {
-        this.clusters = clusters;
-        this.pauses = pauses;
+    ClearClusterHandler(KubernetesClients kubernetesClients, OperatorPauseManager pauseManager) {
+        this.kubernetesClients = kubernetesClients;
+        this.pauseManager = pauseManager;
     }
 
     @Override
@@ -41,38 +41,38 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
 
     @Override
     public Outcome advance(ClearCluster step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).old();
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).source();
             if (side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name()).isPresent()) {
-                return waiting(step);
+                return waitForOperators(step);
             }
             List<Resource> volumes = step.datacenters().stream()
                     .flatMap(datacenter -> side
                             .api()
                             .list(
                                     ResourceKind.VOLUME_CLAIM,
-                                    side.at().namespace(),
+                                    side.location().namespace(),
                                     Map.of(CassandraDatacenter.DATACENTER_LABEL, datacenter))
                             .stream())
                     .toList();
             volumes.stream().filter(volume -> !volume.isBeingDeleted()).forEach(volume -> side.api()
-                    .delete(ResourceKind.VOLUME_CLAIM, side.at().namespace(), volume.name()));
+                    .delete(ResourceKind.VOLUME_CLAIM, side.location().namespace(), volume.name()));
             return volumes.isEmpty()
                     ? Outcome.done("Nothing is left of the K8ssandraCluster " + step.name() + ", and no volume of it")
                     : Outcome.waiting(
                             Plurals.format(volumes.size(), "volume") + " of " + step.name() + " are being deleted",
-                            LOOK_AGAIN);
+                            POLL_INTERVAL);
         });
     }
 
-    private Outcome waiting(ClearCluster step) {
-        List<String> others = pauses.clustersWithPauses();
+    private Outcome waitForOperators(ClearCluster step) {
+        List<String> pausingClusters = pauseManager.clustersWithPauses();
         return Outcome.waiting(
                 "The operators are clearing " + step.name() + " away"
-                        + (others.isEmpty()
+                        + (pausingClusters.isEmpty()
                                 ? ""
-                                : ". If they are those that are paused for " + String.join(", ", others)
+                                : ". If they are those that are paused for " + String.join(", ", pausingClusters)
                                         + ", this goes on when they run again"),
-                LOOK_AGAIN);
+                POLL_INTERVAL);
     }
 }

@@ -3,9 +3,9 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.CopySecrets;
@@ -22,14 +22,14 @@ import java.util.Optional;
 final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
 
     /** The label on the secrets that Convoy has created, so that it never deletes any other. */
-    static final String COPIED = "convoy.io/copied-for";
+    static final String COPY_LABEL = "convoy.io/copied-for";
 
-    private static final Duration LOOK_LATER = Duration.ofSeconds(15);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(15);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    CopySecretsHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    CopySecretsHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -39,61 +39,61 @@ final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
 
     @Override
     public Outcome advance(CopySecrets step, StepContext context) {
-        return PatientLook.patiently(() -> copy(step, Sides.of(context.cluster(), clusters)));
+        return ApiErrorPolicy.runPoll(() -> copySecrets(step, KubernetesSides.of(context.cluster(), kubernetesClients)));
     }
 
-    private static Outcome copy(CopySecrets step, Sides sides) {
+    private static Outcome copySecrets(CopySecrets step, KubernetesSides sides) {
         List<String> evidence = new ArrayList<>();
         for (String name : step.all()) {
-            Optional<Resource> old = sides.old().find(ResourceKind.SECRET, name);
-            Optional<Resource> there = sides.fresh().find(ResourceKind.SECRET, name);
-            if (there.isPresent() && !isCopy(there.get())) {
-                if (name.equals(step.superuser()) && !isAlike(old, there.get())) {
+            Optional<Resource> sourceSecret = sides.source().find(ResourceKind.SECRET, name);
+            Optional<Resource> targetSecret = sides.target().find(ResourceKind.SECRET, name);
+            if (targetSecret.isPresent() && !isCopy(targetSecret.get())) {
+                if (name.equals(step.superuser()) && !hasSameData(sourceSecret, targetSecret.get())) {
                     return new Outcome.Blocked(
                             "The secret " + name
                                     + " of the new namespace has another login than the old one. Both sides"
                                     + " share one table of roles, so the new operator would change the superuser of the"
                                     + " running cluster. Delete it there, and Convoy copies the old one",
-                            LOOK_LATER);
+                            BLOCKED_POLL_INTERVAL);
                 }
                 evidence.add("The secret " + name + " was there already and stays as it is");
                 continue;
             }
-            if (old.isEmpty()) {
+            if (sourceSecret.isEmpty()) {
                 return new Outcome.Blocked(
                         "The secret " + name + " is in neither namespace: create it in "
-                                + sides.fresh().at().namespace(),
-                        LOOK_LATER);
+                                + sides.target().location().namespace(),
+                        BLOCKED_POLL_INTERVAL);
             }
-            sides.fresh().api().apply(ResourceKind.SECRET, copy(old.get(), sides.fresh()));
+            sides.target().api().apply(ResourceKind.SECRET, buildCopy(sourceSecret.get(), sides.target()));
             evidence.add("The secret " + name + " was copied");
         }
         return new Outcome.Done(evidence);
     }
 
     static boolean isCopy(Resource secret) {
-        return secret.label(COPIED).isPresent();
+        return secret.findLabel(COPY_LABEL).isPresent();
     }
 
-    private static boolean isAlike(Optional<Resource> old, Resource fresh) {
-        return old.filter(secret -> secret.at("data").equals(fresh.at("data"))).isPresent();
+    private static boolean hasSameData(Optional<Resource> sourceSecret, Resource targetSecret) {
+        return sourceSecret.filter(secret -> secret.childAt("data").equals(targetSecret.childAt("data"))).isPresent();
     }
 
-    private static Resource copy(Resource secret, Sides.Side side) {
+    private static Resource buildCopy(Resource secret, KubernetesSides.KubernetesSide side) {
         Map<String, Object> copy = new LinkedHashMap<>();
         copy.put("apiVersion", ResourceKind.SECRET.apiVersion());
-        copy.put("kind", ResourceKind.SECRET.word());
+        copy.put("kind", ResourceKind.SECRET.kindName());
         copy.put(
                 "metadata",
                 Map.of(
                         "name",
                         secret.name(),
                         "namespace",
-                        side.at().namespace(),
+                        side.location().namespace(),
                         "labels",
-                        Map.of(COPIED, side.at().cluster())));
-        copy.put("type", secret.text("type").orElse("Opaque"));
-        copy.put("data", secret.at("data").tree());
+                        Map.of(COPY_LABEL, side.location().cluster())));
+        copy.put("type", secret.textAt("type").orElse("Opaque"));
+        copy.put("data", secret.childAt("data").tree());
         return new Resource(copy);
     }
 }

@@ -4,9 +4,9 @@ import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 @Singleton
 final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    DeleteClusterHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    DeleteClusterHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -36,36 +36,36 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
 
     @Override
     public Outcome advance(DeleteCluster step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
-            List<Resource> left = left(step.name(), side);
-            if (left.isEmpty()) {
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            List<Resource> remaining = listRemainingResources(step.name(), side);
+            if (remaining.isEmpty()) {
                 return Outcome.done("Nothing is left of the K8ssandraCluster " + step.name());
             }
-            left.stream()
-                    .filter(resource -> resource.text("kind").equals(java.util.Optional.of("K8ssandraCluster")))
+            remaining.stream()
+                    .filter(resource -> resource.textAt("kind").equals(java.util.Optional.of("K8ssandraCluster")))
                     .filter(resource -> !resource.isBeingDeleted())
                     .forEach(resource -> side.api()
-                            .delete(ResourceKind.K8SSANDRA_CLUSTER, side.at().namespace(), step.name()));
+                            .delete(ResourceKind.K8SSANDRA_CLUSTER, side.location().namespace(), step.name()));
             BegunDeletion.save(context.notes(), context.step(), context.now());
             return Outcome.waiting(
                     "Deleting " + step.name() + ": "
                             + String.join(
                                     ", ",
-                                    left.stream()
+                                    remaining.stream()
                                             .map(resource ->
-                                                    resource.text("kind").orElse("") + " " + resource.name())
+                                                    resource.textAt("kind").orElse("") + " " + resource.name())
                                             .toList())
                             + " still there. Its operators have to run for that",
-                    LOOK_AGAIN);
+                    POLL_INTERVAL);
         });
     }
 
-    private static List<Resource> left(String name, Sides.Side side) {
+    private static List<Resource> listRemainingResources(String name, KubernetesSides.KubernetesSide side) {
         List<Resource> datacenters = side.api()
                 .list(
                         ResourceKind.CASSANDRA_DATACENTER,
-                        side.at().namespace(),
+                        side.location().namespace(),
                         Map.of(K8ssandraCluster.CLUSTER_LABEL, name));
         return Stream.concat(side.find(ResourceKind.K8SSANDRA_CLUSTER, name).stream(), datacenters.stream())
                 .toList();

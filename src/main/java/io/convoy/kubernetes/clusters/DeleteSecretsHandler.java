@@ -3,9 +3,9 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
 import jakarta.inject.Singleton;
@@ -15,10 +15,10 @@ import java.util.List;
 @Singleton
 final class DeleteSecretsHandler implements StatelessHandler<DeleteSecrets> {
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    DeleteSecretsHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    DeleteSecretsHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -28,15 +28,15 @@ final class DeleteSecretsHandler implements StatelessHandler<DeleteSecrets> {
 
     @Override
     public Outcome advance(DeleteSecrets step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
             List<String> copies = step.secrets().stream()
                     .filter(name -> side.find(ResourceKind.SECRET, name)
                             .filter(CopySecretsHandler::isCopy)
                             .isPresent())
                     .toList();
             copies.forEach(
-                    name -> side.api().delete(ResourceKind.SECRET, side.at().namespace(), name));
+                    name -> side.api().delete(ResourceKind.SECRET, side.location().namespace(), name));
             return Outcome.done(
                     copies.isEmpty()
                             ? "There was no copy of a secret to delete"

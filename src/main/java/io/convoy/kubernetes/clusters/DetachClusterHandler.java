@@ -3,9 +3,9 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
@@ -23,14 +23,14 @@ import java.util.Optional;
 @Singleton
 final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-    private static final String OUTSIDE = "externalDatacenters";
-    private static final String SEEDS = "additionalSeeds";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final String EXTERNAL_DATACENTERS = "externalDatacenters";
+    private static final String ADDITIONAL_SEEDS = "additionalSeeds";
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    DetachClusterHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    DetachClusterHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -40,32 +40,32 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
 
     @Override
     public Outcome advance(DetachCluster step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
-            Optional<Resource> found = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
-            if (found.isEmpty()) {
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            Optional<Resource> existing = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
+            if (existing.isEmpty()) {
                 return Outcome.giveUp("There is no K8ssandraCluster " + step.name() + " on the new side any more");
             }
-            Resource cluster = found.get();
-            List<String> outside = cluster.texts("spec", OUTSIDE);
-            if (!outside.isEmpty() || !cluster.texts("spec", "cassandra", SEEDS).isEmpty()) {
-                side.api().patch(ResourceKind.K8SSANDRA_CLUSTER, side.at().namespace(), step.name(), nothingOutside());
-                return Outcome.waiting("Took " + String.join(", ", outside) + " out of " + step.name(), LOOK_AGAIN);
+            Resource cluster = existing.get();
+            List<String> externalDatacenters = cluster.textsAt("spec", EXTERNAL_DATACENTERS);
+            if (!externalDatacenters.isEmpty() || !cluster.textsAt("spec", "cassandra", ADDITIONAL_SEEDS).isEmpty()) {
+                side.api().patch(ResourceKind.K8SSANDRA_CLUSTER, side.location().namespace(), step.name(), buildDetachPatch());
+                return Outcome.waiting("Took " + String.join(", ", externalDatacenters) + " out of " + step.name(), POLL_INTERVAL);
             }
-            int wanted = cluster.number("metadata", "generation").orElse(0);
-            int seen = cluster.number("status", "observedGeneration").orElse(wanted);
-            return seen < wanted
+            int generation = cluster.intAt("metadata", "generation").orElse(0);
+            int observedGeneration = cluster.intAt("status", "observedGeneration").orElse(generation);
+            return observedGeneration < generation
                     ? Outcome.waiting(
-                            "k8ssandra-operator has not seen the change of " + step.name() + " yet", LOOK_AGAIN)
+                            "k8ssandra-operator has not seen the change of " + step.name() + " yet", POLL_INTERVAL)
                     : Outcome.done(step.name() + " names no datacenter and no seed outside of itself");
         });
     }
 
-    private static Map<String, Object> nothingOutside() {
+    private static Map<String, Object> buildDetachPatch() {
         Map<String, Object> cassandra = new HashMap<>();
-        cassandra.put(SEEDS, null);
+        cassandra.put(ADDITIONAL_SEEDS, null);
         Map<String, Object> spec = new HashMap<>();
-        spec.put(OUTSIDE, null);
+        spec.put(EXTERNAL_DATACENTERS, null);
         spec.put("cassandra", cassandra);
         return Map.of("spec", spec);
     }

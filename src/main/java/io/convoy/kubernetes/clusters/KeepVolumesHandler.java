@@ -5,9 +5,9 @@ import static java.util.Collections.singletonMap;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
@@ -23,10 +23,10 @@ import java.util.Optional;
 @Singleton
 final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    KeepVolumesHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    KeepVolumesHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -36,34 +36,34 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
 
     @Override
     public Outcome advance(KeepVolumes step, StepContext context) {
-        return PatientLook.patiently(
-                () -> keep(step, Sides.of(context.cluster(), clusters).old()));
+        return ApiErrorPolicy.runPoll(
+                () -> annotateDatacenters(step, KubernetesSides.of(context.cluster(), kubernetesClients).source()));
     }
 
-    private static Outcome keep(KeepVolumes step, Sides.Side side) {
+    private static Outcome annotateDatacenters(KeepVolumes step, KubernetesSides.KubernetesSide side) {
         for (String name : step.datacenters()) {
-            Optional<CassandraDatacenter> found =
+            Optional<CassandraDatacenter> datacenter =
                     side.find(ResourceKind.CASSANDRA_DATACENTER, name).map(CassandraDatacenter::new);
-            if (found.isEmpty() && step.kept()) {
+            if (datacenter.isEmpty() && step.kept()) {
                 return Outcome.giveUp("There is no CassandraDatacenter " + name + " in "
-                        + side.at().namespace() + ": plan again");
+                        + side.location().namespace() + ": plan again");
             }
-            if (found.isPresent() && found.get().keepsVolumes() != step.kept()) {
+            if (datacenter.isPresent() && datacenter.get().keepsVolumes() != step.kept()) {
                 Map<String, String> annotation =
-                        singletonMap(CassandraDatacenter.DELETE_VOLUMES, step.kept() ? "false" : null);
+                        singletonMap(CassandraDatacenter.DELETE_VOLUMES_ANNOTATION, step.kept() ? "false" : null);
                 side.api()
                         .patch(
                                 ResourceKind.CASSANDRA_DATACENTER,
-                                side.at().namespace(),
+                                side.location().namespace(),
                                 name,
                                 Map.of("metadata", Map.of("annotations", annotation)));
             }
         }
-        List<String> named = step.datacenters();
+        List<String> datacenterNames = step.datacenters();
         return Outcome.done(
                 step.kept()
-                        ? "The volumes of " + String.join(", ", named) + " stay if their resources are deleted"
-                        : "The volumes of " + String.join(", ", named)
+                        ? "The volumes of " + String.join(", ", datacenterNames) + " stay if their resources are deleted"
+                        : "The volumes of " + String.join(", ", datacenterNames)
                                 + " are deleted with their resources, as before");
     }
 }

@@ -3,9 +3,9 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -22,13 +22,13 @@ import java.util.Optional;
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
     private final NodeDeletionGuard guard;
 
-    RetireClusterHandler(KubernetesClusters clusters, NodeDeletionGuard guard) {
-        this.clusters = clusters;
+    RetireClusterHandler(KubernetesClients kubernetesClients, NodeDeletionGuard guard) {
+        this.kubernetesClients = kubernetesClients;
         this.guard = guard;
     }
 
@@ -39,8 +39,8 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
 
     @Override
     public Outcome advance(RetireCluster step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).old();
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).source();
             Optional<Resource> cluster = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
             if (cluster.isEmpty() || cluster.get().isBeingDeleted()) {
                 return Outcome.done("The K8ssandraCluster " + step.name() + " is marked for deletion");
@@ -54,9 +54,9 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
                         side.api()
                                 .delete(
                                         ResourceKind.K8SSANDRA_CLUSTER,
-                                        side.at().namespace(),
+                                        side.location().namespace(),
                                         step.name());
-                        return Outcome.waiting("Asked for the deletion of " + step.name(), LOOK_AGAIN);
+                        return Outcome.waiting("Asked for the deletion of " + step.name(), POLL_INTERVAL);
                     });
         });
     }

@@ -11,8 +11,8 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.NodeRoute;
 import io.convoy.kubernetes.client.KubernetesApi;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.KubernetesTrouble;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesException;
 import io.convoy.kubernetes.model.ResourceKind;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -28,12 +28,12 @@ import java.util.TreeSet;
 @Singleton
 final class KubernetesDiscovery implements PlatformDiscovery {
 
-    private static final List<String> KEYS = List.of("kubeconfig", "context", "namespace");
+    private static final List<String> OPTION_KEYS = List.of("kubeconfig", "context", "namespace");
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    KubernetesDiscovery(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    KubernetesDiscovery(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -42,53 +42,53 @@ final class KubernetesDiscovery implements PlatformDiscovery {
     }
 
     @Override
-    public Fleet discoverFleet(Map<String, String> way) {
-        TreeSet<String> unknown = new TreeSet<>(way.keySet());
-        KEYS.forEach(unknown::remove);
-        if (!unknown.isEmpty()) {
+    public Fleet discoverFleet(Map<String, String> accessOptions) {
+        TreeSet<String> unknownKeys = new TreeSet<>(accessOptions.keySet());
+        OPTION_KEYS.forEach(unknownKeys::remove);
+        if (!unknownKeys.isEmpty()) {
             throw Refusal.invalidAt(
-                    "/access/" + unknown.first(), "Kubernetes is reached by " + String.join(", ", KEYS) + " only");
+                    "/access/" + unknownKeys.first(), "Kubernetes is reached by " + String.join(", ", OPTION_KEYS) + " only");
         }
         try {
-            return found(way);
-        } catch (KubernetesTrouble e) {
+            return readFleet(accessOptions);
+        } catch (KubernetesException e) {
             throw Refusal.invalidAt("/address", String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             throw Refusal.invalidAt("/access", String.valueOf(e.getMessage()));
         }
     }
 
-    private Fleet found(Map<String, String> way) {
-        String namespace = way.getOrDefault("namespace", KubernetesApi.EVERYWHERE);
-        KubernetesApi api = clusters.to(place(way, "default", "any"));
-        List<Cluster> found = new ArrayList<>(new StrimziClusters(api, namespace).all());
+    private Fleet readFleet(Map<String, String> accessOptions) {
+        String namespace = accessOptions.getOrDefault("namespace", KubernetesApi.ALL_NAMESPACES);
+        KubernetesApi api = kubernetesClients.getApi(toKubernetesAccess(accessOptions, "default", "any"));
+        List<Cluster> discovered = new ArrayList<>(new StrimziClusterReader(api, namespace).readClusters());
         // If Strimzi clusters were found, a missing K8ssandra installation is not an error.
-        if (found.isEmpty() || api.knows(ResourceKind.K8SSANDRA_CLUSTER)) {
+        if (discovered.isEmpty() || api.supportsKind(ResourceKind.K8SSANDRA_CLUSTER)) {
             api.list(ResourceKind.K8SSANDRA_CLUSTER, namespace).stream()
-                    .flatMap(resource -> ResourceFile.read(resource.tree(), ImportFormat.K8SSANDRA)
-                            .map(cluster -> reached(cluster, place(way, resource.namespace(), resource.name()))))
-                    .forEach(found::add);
+                    .flatMap(resource -> ResourceImporter.importClusters(resource.tree(), ImportFormat.K8SSANDRA)
+                            .map(cluster -> withKubernetesAccess(cluster, toKubernetesAccess(accessOptions, resource.namespace(), resource.name()))))
+                    .forEach(discovered::add);
         }
-        if (found.isEmpty()) {
+        if (discovered.isEmpty()) {
             throw Refusal.invalidAt(
                     "/address", "There is no K8ssandraCluster, and no Kafka cluster of Strimzi, that Convoy may see");
         }
-        return new Fleet(Fleet.DEFAULT_NAME, found);
+        return new Fleet(Fleet.DEFAULT_NAME, discovered);
     }
 
-    private static KubernetesAccess place(Map<String, String> way, String namespace, String cluster) {
+    private static KubernetesAccess toKubernetesAccess(Map<String, String> accessOptions, String namespace, String cluster) {
         return new KubernetesAccess(
-                Optional.ofNullable(way.get("kubeconfig")).map(SecretReference::new),
-                Optional.ofNullable(way.get("context")),
+                Optional.ofNullable(accessOptions.get("kubeconfig")).map(SecretReference::new),
+                Optional.ofNullable(accessOptions.get("context")),
                 namespace,
                 cluster,
                 Optional.empty(),
                 false);
     }
 
-    private static Cluster reached(Cluster cluster, KubernetesAccess place) {
+    private static Cluster withKubernetesAccess(Cluster cluster, KubernetesAccess location) {
         Access access = new Access(
-                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), NodeRoute.DIRECT, Optional.of(place));
+                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), NodeRoute.DIRECT, Optional.of(location));
         return new CassandraCluster(cluster.profile(), cluster.datacenters(), Optional.of(access), Optional.empty());
     }
 }

@@ -14,7 +14,7 @@ public record CassandraDatacenter(Resource resource) {
      * The annotation that controls whether the volumes are deleted with the resource. They are, unless it is {@code
      * false}.
      */
-    public static final String DELETE_VOLUMES = "cassandra.datastax.com/delete-pvc";
+    public static final String DELETE_VOLUMES_ANNOTATION = "cassandra.datastax.com/delete-pvc";
 
     /** The label on the resources that cass-operator creates for a datacenter. */
     public static final String DATACENTER_LABEL = "cassandra.datastax.com/datacenter";
@@ -28,23 +28,23 @@ public record CassandraDatacenter(Resource resource) {
 
     /** Returns the datacenter's name in Cassandra, which may differ from the resource's name. */
     public String cassandraName() {
-        return resource.text("spec", "datacenterName").orElse(name());
+        return resource.textAt("spec", "datacenterName").orElse(name());
     }
 
     public int size() {
-        return resource.number("spec", "size").orElse(0);
+        return resource.intAt("spec", "size").orElse(0);
     }
 
     public boolean keepsVolumes() {
-        return resource.annotation(DELETE_VOLUMES).equals(Optional.of("false"));
+        return resource.findAnnotation(DELETE_VOLUMES_ANNOTATION).equals(Optional.of("false"));
     }
 
     /** Returns the nodes that have an address, ordered by pod name. */
     public List<PodNode> nodes() {
         List<PodNode> nodes = new ArrayList<>();
-        resource.entries("status", "nodeStatuses").forEach((pod, status) -> status.text("ip")
+        resource.entriesAt("status", "nodeStatuses").forEach((pod, status) -> status.textAt("ip")
                 .ifPresent(address ->
-                        nodes.add(new PodNode(pod, address, status.text("rack").orElse("default")))));
+                        nodes.add(new PodNode(pod, address, status.textAt("rack").orElse("default")))));
         nodes.sort(java.util.Comparator.comparing(PodNode::pod));
         return nodes;
     }
@@ -53,22 +53,22 @@ public record CassandraDatacenter(Resource resource) {
      * Returns the reason why not all nodes run according to the current specification; empty if the datacenter is
      * ready.
      */
-    public Optional<String> missing() {
-        int seen = resource.number("status", "observedGeneration").orElse(0);
-        int wanted = resource.number("metadata", "generation").orElse(0);
-        if (seen != 0 && seen < wanted) {
+    public Optional<String> findNotReadyReason() {
+        int observedGeneration = resource.intAt("status", "observedGeneration").orElse(0);
+        int generation = resource.intAt("metadata", "generation").orElse(0);
+        if (observedGeneration != 0 && observedGeneration < generation) {
             return Optional.of("its operator has not seen the latest change yet");
         }
-        if (resource.condition("Valid").flatMap(valid -> valid.text("status")).equals(Optional.of("False"))) {
+        if (resource.findCondition("Valid").flatMap(validCondition -> validCondition.textAt("status")).equals(Optional.of("False"))) {
             return Optional.of("cass-operator cannot carry it out: "
-                    + resource.condition("Valid")
-                            .flatMap(valid -> valid.text("message"))
+                    + resource.findCondition("Valid")
+                            .flatMap(validCondition -> validCondition.textAt("message"))
                             .orElse("no reason is given"));
         }
-        if (!resource.isTrue("Ready")) {
+        if (!resource.isConditionTrue("Ready")) {
             return Optional.of(nodes().size() + " of " + size() + " nodes have started");
         }
-        String progress = resource.text("status", "cassandraOperatorProgress").orElse("");
+        String progress = resource.textAt("status", "cassandraOperatorProgress").orElse("");
         return progress.equals("Ready") ? Optional.empty() : Optional.of("cass-operator is still updating it");
     }
 }

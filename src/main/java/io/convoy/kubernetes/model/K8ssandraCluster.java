@@ -13,7 +13,7 @@ public record K8ssandraCluster(Resource resource) {
     public static final String CLUSTER_LABEL = "k8ssandra.io/cluster-name";
 
     /** The annotation that names the datacenter that the operator is currently rebuilding. */
-    public static final String FILLED = "k8ssandra.io/rebuild-dc";
+    public static final String REBUILD_ANNOTATION = "k8ssandra.io/rebuild-dc";
 
     /** Keys that name a secret directly, in {@code managementApiAuth}. */
     private static final List<String> SECRET_KEYS = List.of("clientSecretName", "serverSecretName");
@@ -24,17 +24,17 @@ public record K8ssandraCluster(Resource resource) {
 
     /** Returns the cluster's name in Cassandra, which may differ from the resource's name. */
     public String cassandraName() {
-        return resource.text("spec", "cassandra", "clusterName").orElse(name());
+        return resource.textAt("spec", "cassandra", "clusterName").orElse(name());
     }
 
     public List<K8ssandraDatacenter> datacenters() {
-        Resource common = resource.at("spec", "cassandra");
-        return common.list("datacenters").stream()
-                .map(own -> new K8ssandraDatacenter(own, common, resource.namespace()))
+        Resource clusterSpec = resource.childAt("spec", "cassandra");
+        return clusterSpec.listAt("datacenters").stream()
+                .map(datacenterSpec -> new K8ssandraDatacenter(datacenterSpec, clusterSpec, resource.namespace()))
                 .toList();
     }
 
-    public Optional<K8ssandraDatacenter> datacenter(String cassandraName) {
+    public Optional<K8ssandraDatacenter> findDatacenter(String cassandraName) {
         return datacenters().stream()
                 .filter(datacenter -> datacenter.cassandraName().equals(cassandraName))
                 .findFirst();
@@ -44,55 +44,55 @@ public record K8ssandraCluster(Resource resource) {
      * Returns the name of the superuser's secret: the configured name, or the default derived from the cluster's name.
      */
     public String superuserSecret() {
-        return resource.text("spec", "cassandra", "superuserSecretRef", "name")
-                .orElseGet(() -> cleaned(cassandraName()) + "-superuser");
+        return resource.textAt("spec", "cassandra", "superuserSecretRef", "name")
+                .orElseGet(() -> toResourceName(cassandraName()) + "-superuser");
     }
 
     /** Returns the names of all secrets that the resource refers to, except the superuser's. */
     public List<String> otherSecrets() {
         TreeSet<String> names = new TreeSet<>();
-        collect(resource.at("spec"), names);
+        collectSecretNames(resource.childAt("spec"), names);
         names.remove(superuserSecret());
         return List.copyOf(names);
     }
 
     public boolean hasMedusa() {
-        return resource.has("spec", "medusa");
+        return resource.hasValueAt("spec", "medusa");
     }
 
     /** Returns whether the cluster has its own Reaper, as opposed to none or a reference to a shared one. */
     public boolean hasOwnReaper() {
-        return resource.has("spec", "reaper")
-                && resource.text("spec", "reaper", "reaperRef", "name").isEmpty();
+        return resource.hasValueAt("spec", "reaper")
+                && resource.textAt("spec", "reaper", "reaperRef", "name").isEmpty();
     }
 
-    public boolean asksForLogins() {
-        return !resource.text("spec", "auth").equals(Optional.of("false"));
+    public boolean isAuthenticationEnabled() {
+        return !resource.textAt("spec", "auth").equals(Optional.of("false"));
     }
 
     /** Returns the operator's last error message; empty if there is no error. */
     public Optional<String> error() {
-        return resource.text("status", "error").filter(text -> !text.equals("None"));
+        return resource.textAt("status", "error").filter(text -> !text.equals("None"));
     }
 
     /**
      * Returns the datacenter that the operator is rebuilding by itself, as it does for every datacenter except the
      * first.
      */
-    public Optional<String> filled() {
-        return resource.annotation(FILLED);
+    public Optional<String> rebuildingDatacenter() {
+        return resource.findAnnotation(REBUILD_ANNOTATION);
     }
 
-    private static void collect(Resource part, TreeSet<String> names) {
+    private static void collectSecretNames(Resource part, TreeSet<String> names) {
         part.tree().forEach((key, value) -> {
             if (key.endsWith("SecretRef")) {
-                part.text(key, "name").or(() -> part.text(key)).ifPresent(names::add);
+                part.textAt(key, "name").or(() -> part.textAt(key)).ifPresent(names::add);
             } else if (SECRET_KEYS.contains(key)) {
                 names.add(String.valueOf(value));
             } else if (value instanceof List<?>) {
-                part.list(key).forEach(item -> collect(item, names));
+                part.listAt(key).forEach(item -> collectSecretNames(item, names));
             } else {
-                collect(part.at(key), names);
+                collectSecretNames(part.childAt(key), names);
             }
         });
     }
@@ -101,10 +101,10 @@ public record K8ssandraCluster(Resource resource) {
      * Converts a Cassandra cluster name into a valid resource name, which cannot contain capitals, spaces or
      * underscores.
      */
-    public static String cleaned(String name) {
-        List<String> words = new ArrayList<>(List.of(
+    public static String toResourceName(String name) {
+        List<String> segments = new ArrayList<>(List.of(
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "").split("-+")));
-        words.removeIf(String::isEmpty);
-        return String.join("-", words);
+        segments.removeIf(String::isEmpty);
+        return String.join("-", segments);
     }
 }

@@ -15,8 +15,8 @@ final class MergePatch {
             String name = String.valueOf(key);
             if (value == null) {
                 merged.remove(name);
-            } else if (value instanceof Map<?, ?> inner) {
-                merged.put(name, apply(merged.get(name) instanceof Map<?, ?> present ? present : Map.of(), inner));
+            } else if (value instanceof Map<?, ?> nestedPatch) {
+                merged.put(name, apply(merged.get(name) instanceof Map<?, ?> existing ? existing : Map.of(), nestedPatch));
             } else {
                 merged.put(name, value);
             }

@@ -22,57 +22,57 @@ public record Resource(Map<String, Object> tree) {
     }
 
     /** Returns the subtree at this path; an empty resource if there is none. */
-    public Resource at(String... path) {
-        return value(path).map(Resource::part).orElse(EMPTY);
+    public Resource childAt(String... path) {
+        return valueAt(path).map(Resource::toResource).orElse(EMPTY);
     }
 
-    public Optional<String> text(String... path) {
-        return value(path)
+    public Optional<String> textAt(String... path) {
+        return valueAt(path)
                 .filter(value -> !(value instanceof Map) && !(value instanceof List))
                 .map(String::valueOf)
                 .filter(text -> !text.isEmpty());
     }
 
-    public OptionalInt number(String... path) {
-        return value(path)
+    public OptionalInt intAt(String... path) {
+        return valueAt(path)
                 .filter(Number.class::isInstance)
                 .map(number -> OptionalInt.of(((Number) number).intValue()))
                 .orElse(OptionalInt.empty());
     }
 
     /** Returns whether the value at this path is {@code true}. */
-    public boolean is(String... path) {
-        return text(path).equals(Optional.of("true"));
+    public boolean isTrueAt(String... path) {
+        return textAt(path).equals(Optional.of("true"));
     }
 
-    public boolean has(String... path) {
-        return value(path).isPresent();
+    public boolean hasValueAt(String... path) {
+        return valueAt(path).isPresent();
     }
 
     /** Returns the items of the list at this path as resources. */
-    public List<Resource> list(String... path) {
-        List<Resource> parts = new ArrayList<>();
-        if (value(path).orElse(List.of()) instanceof List<?> items) {
-            items.forEach(item -> parts.add(part(item)));
+    public List<Resource> listAt(String... path) {
+        List<Resource> children = new ArrayList<>();
+        if (valueAt(path).orElse(List.of()) instanceof List<?> items) {
+            items.forEach(item -> children.add(toResource(item)));
         }
-        return parts;
+        return children;
     }
 
     /** Returns the items of the list at this path as strings. */
-    public List<String> texts(String... path) {
-        return value(path).orElse(List.of()) instanceof List<?> items
+    public List<String> textsAt(String... path) {
+        return valueAt(path).orElse(List.of()) instanceof List<?> items
                 ? items.stream().map(String::valueOf).toList()
                 : List.of();
     }
 
     /** Returns the entries of the map at this path as resources, in their original order. */
-    public Map<String, Resource> entries(String... path) {
+    public Map<String, Resource> entriesAt(String... path) {
         Map<String, Resource> entries = new LinkedHashMap<>();
-        at(path).tree().forEach((key, value) -> entries.put(key, part(value)));
+        childAt(path).tree().forEach((key, value) -> entries.put(key, toResource(value)));
         return entries;
     }
 
-    public Optional<Object> value(String... path) {
+    public Optional<Object> valueAt(String... path) {
         Object value = tree;
         for (String key : path) {
             Object next = value instanceof Map<?, ?> map ? map.get(key) : null;
@@ -85,54 +85,54 @@ public record Resource(Map<String, Object> tree) {
     }
 
     public String name() {
-        return text("metadata", "name").orElse("");
+        return textAt("metadata", "name").orElse("");
     }
 
     public String namespace() {
-        return text("metadata", "namespace").orElse("");
+        return textAt("metadata", "namespace").orElse("");
     }
 
-    public Optional<String> label(String key) {
-        return text("metadata", "labels", key);
+    public Optional<String> findLabel(String key) {
+        return textAt("metadata", "labels", key);
     }
 
-    public Optional<String> annotation(String key) {
-        return text("metadata", "annotations", key);
+    public Optional<String> findAnnotation(String key) {
+        return textAt("metadata", "annotations", key);
     }
 
     /** Returns the Helm release that installed this resource, if any. */
-    public Optional<Release> release() {
-        return annotation("meta.helm.sh/release-name")
+    public Optional<Release> helmRelease() {
+        return findAnnotation("meta.helm.sh/release-name")
                 .map(name ->
-                        new Release(annotation("meta.helm.sh/release-namespace").orElse(namespace()), name));
+                        new Release(findAnnotation("meta.helm.sh/release-namespace").orElse(namespace()), name));
     }
 
     /** Returns whether the resource's deletion has been requested. It exists until its finalizers are gone. */
     public boolean isBeingDeleted() {
-        return has("metadata", "deletionTimestamp");
+        return hasValueAt("metadata", "deletionTimestamp");
     }
 
     /** Returns the status condition of this type, if there is one. */
-    public Optional<Resource> condition(String type) {
-        return list("status", "conditions").stream()
-                .filter(condition -> condition.text("type").equals(Optional.of(type)))
+    public Optional<Resource> findCondition(String type) {
+        return listAt("status", "conditions").stream()
+                .filter(condition -> condition.textAt("type").equals(Optional.of(type)))
                 .findFirst();
     }
 
     /** Returns whether the status has a condition of this type that is {@code True}. */
-    public boolean isTrue(String type) {
-        return condition(type).flatMap(condition -> condition.text("status")).equals(Optional.of("True"));
+    public boolean isConditionTrue(String type) {
+        return findCondition(type).flatMap(condition -> condition.textAt("status")).equals(Optional.of("True"));
     }
 
-    private static Resource part(Object value) {
-        Map<String, Object> part = new LinkedHashMap<>();
+    private static Resource toResource(Object value) {
+        Map<String, Object> entries = new LinkedHashMap<>();
         if (value instanceof Map<?, ?> map) {
-            map.forEach((key, each) -> {
-                if (each != null) {
-                    part.put(String.valueOf(key), each);
+            map.forEach((key, entryValue) -> {
+                if (entryValue != null) {
+                    entries.put(String.valueOf(key), entryValue);
                 }
             });
         }
-        return new Resource(part);
+        return new Resource(entries);
     }
 }

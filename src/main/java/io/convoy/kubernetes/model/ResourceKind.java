@@ -22,13 +22,13 @@ public enum ResourceKind {
 
     private final String group;
     private final String version;
-    private final String word;
+    private final String kindName;
     private final String plural;
 
-    ResourceKind(String group, String version, String word, String plural) {
+    ResourceKind(String group, String version, String kindName, String plural) {
         this.group = group;
         this.version = version;
-        this.word = word;
+        this.kindName = kindName;
         this.plural = plural;
     }
 
@@ -41,8 +41,8 @@ public enum ResourceKind {
     }
 
     /** Returns the value of a resource's {@code kind} field. */
-    public String word() {
-        return word;
+    public String kindName() {
+        return kindName;
     }
 
     /** Returns the plural name that {@code kubectl} and RBAC roles use. */

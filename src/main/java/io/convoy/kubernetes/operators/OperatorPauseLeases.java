@@ -5,8 +5,8 @@ import io.convoy.execution.lease.LeaseKind;
 import io.convoy.execution.lease.LeaseKind.Held;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSides;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +20,13 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
     private static final Logger LOG = Logger.getLogger(OperatorPauseLeases.class);
 
     private final PauseLedger ledger;
-    private final OperatorPauses pauses;
-    private final KubernetesClusters clusters;
+    private final OperatorPauseManager pauseManager;
+    private final KubernetesClients kubernetesClients;
 
-    OperatorPauseLeases(PauseLedger ledger, OperatorPauses pauses, KubernetesClusters clusters) {
+    OperatorPauseLeases(PauseLedger ledger, OperatorPauseManager pauseManager, KubernetesClients kubernetesClients) {
         this.ledger = ledger;
-        this.pauses = pauses;
-        this.clusters = clusters;
+        this.pauseManager = pauseManager;
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -36,23 +36,23 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
 
     @Override
     public List<ClusterName> listClusters() {
-        return ledger.all().stream().map(OperatorPause::cluster).distinct().toList();
+        return ledger.listAllPauses().stream().map(OperatorPause::cluster).distinct().toList();
     }
 
     @Override
     public List<Held<OperatorPause>> read(ClusterName cluster) {
-        return ledger.all().stream()
+        return ledger.listAllPauses().stream()
                 .filter(pause -> pause.cluster().equals(cluster))
                 .map(pause -> new Held<>(
                         Optional.of(pause.run()),
-                        "the paused operator " + pause.operator() + " (original replicas: " + pause.replicas() + ")",
+                        "the paused operator " + pause.operator() + " (original replicas: " + pause.originalReplicas() + ")",
                         pause))
                 .toList();
     }
 
     @Override
     public void apply(Cluster cluster, OperatorPause pause, Optional<Position> position) {
-        pauses.hold(Sides.of(cluster, clusters).old().api(), pause)
+        pauseManager.enforcePause(KubernetesSides.of(cluster, kubernetesClients).source().api(), pause)
                 .ifPresent(change -> LOG.warnf(
                         "%s while cluster %s is moving, and is paused again. Find out who did it: Argo CD and Flux do"
                                 + " so by themselves until they are told to leave it alone",
@@ -61,8 +61,8 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
 
     @Override
     public Optional<String> restore(Cluster cluster, OperatorPause pause, BooleanSupplier isStillAbandoned) {
-        OperatorPauses.Standing result =
-                pauses.resume(Sides.of(cluster, clusters).old().api(), pause.operator(), pause.run());
-        return ledger.of(pause.deployment()).contains(pause) ? Optional.of(result.words()) : Optional.empty();
+        OperatorPauseManager.ScalingStatus result =
+                pauseManager.resumeOperator(KubernetesSides.of(cluster, kubernetesClients).source().api(), pause.operator(), pause.run());
+        return ledger.findPauses(pause.deploymentUid()).contains(pause) ? Optional.of(result.description()) : Optional.empty();
     }
 }

@@ -12,17 +12,17 @@ import java.util.concurrent.Callable;
 public interface PauseLedger {
 
     /** Returns the pauses of one Deployment. */
-    List<OperatorPause> of(String deployment);
+    List<OperatorPause> findPauses(String deploymentUid);
 
-    List<OperatorPause> all();
+    List<OperatorPause> listAllPauses();
 
-    void keep(OperatorPause pause);
+    void save(OperatorPause pause);
 
-    void forget(RunId run, String deployment);
+    void deletePause(RunId run, String deploymentUid);
 
     /**
      * Runs the task while holding the Deployment's lock, which all instances share. Returns empty immediately if the
      * lock is already held.
      */
-    <T> Optional<T> alone(String deployment, Callable<T> work);
+    <T> Optional<T> tryWithLock(String deploymentUid, Callable<T> task);
 }

@@ -3,9 +3,9 @@ package io.convoy.kubernetes.operators;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -14,12 +14,12 @@ import java.util.List;
 @Singleton
 final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
 
-    private final KubernetesClusters clusters;
-    private final OperatorPauses pauses;
+    private final KubernetesClients kubernetesClients;
+    private final OperatorPauseManager pauseManager;
 
-    PauseOperatorsHandler(KubernetesClusters clusters, OperatorPauses pauses) {
-        this.clusters = clusters;
-        this.pauses = pauses;
+    PauseOperatorsHandler(KubernetesClients kubernetesClients, OperatorPauseManager pauseManager) {
+        this.kubernetesClients = kubernetesClients;
+        this.pauseManager = pauseManager;
     }
 
     @Override
@@ -29,16 +29,16 @@ final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
 
     @Override
     public Outcome advance(PauseOperators step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides sides = Sides.of(context.cluster(), clusters);
-            List<OperatorPauses.Standing> standings = step.operators().stream()
-                    .map(operator -> pauses.pause(
-                            sides.old().api(),
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides sides = KubernetesSides.of(context.cluster(), kubernetesClients);
+            List<OperatorPauseManager.ScalingStatus> statuses = step.operators().stream()
+                    .map(operator -> pauseManager.pauseOperator(
+                            sides.source().api(),
                             operator,
                             context.run(),
                             context.cluster().name()))
                     .toList();
-            return ResumeOperatorsHandler.outcome(standings);
+            return ResumeOperatorsHandler.toOutcome(statuses);
         });
     }
 }

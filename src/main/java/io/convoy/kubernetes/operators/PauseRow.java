@@ -45,17 +45,17 @@ class PauseRow {
 
     protected PauseRow() {}
 
-    PauseRow(OperatorPause pause, Instant since) {
+    PauseRow(OperatorPause pause, Instant pausedAt) {
         this.run = pause.run().value();
-        this.deploymentUid = pause.deployment();
+        this.deploymentUid = pause.deploymentUid();
         this.cluster = pause.cluster().value();
         this.namespace = pause.operator().namespace();
         this.deployment = pause.operator().deployment();
-        this.replicas = pause.replicas();
-        this.since = since;
+        this.replicas = pause.originalReplicas();
+        this.since = pausedAt;
     }
 
-    OperatorPause pause() {
+    OperatorPause toPause() {
         return new OperatorPause(
                 new RunId(run), deploymentUid, new ClusterName(cluster), new Operator(namespace, deployment), replicas);
     }

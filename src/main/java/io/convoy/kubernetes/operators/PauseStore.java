@@ -23,7 +23,7 @@ import java.util.concurrent.Callable;
 @ApplicationScoped
 class PauseStore implements PanacheRepositoryBase<PauseRow, PauseRow.Key>, PauseLedger {
 
-    private static final Duration LONGEST_WORK = Duration.ofMinutes(1);
+    private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
     private final AuditLog audit;
     private final Clock clock;
@@ -35,57 +35,57 @@ class PauseStore implements PanacheRepositoryBase<PauseRow, PauseRow.Key>, Pause
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public List<OperatorPause> of(String deployment) {
-        return list("deploymentUid = ?1 order by since, run", deployment).stream()
-                .map(PauseRow::pause)
+    public List<OperatorPause> findPauses(String deploymentUid) {
+        return list("deploymentUid = ?1 order by since, run", deploymentUid).stream()
+                .map(PauseRow::toPause)
                 .toList();
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public List<OperatorPause> all() {
+    public List<OperatorPause> listAllPauses() {
         return list("order by cluster, namespace, deployment, run").stream()
-                .map(PauseRow::pause)
+                .map(PauseRow::toPause)
                 .toList();
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public void keep(OperatorPause pause) {
-        if (findByIdOptional(key(pause.run(), pause.deployment())).isEmpty()) {
+    public void save(OperatorPause pause) {
+        if (findByIdOptional(toKey(pause.run(), pause.deploymentUid())).isEmpty()) {
             persist(new PauseRow(pause, clock.instant().truncatedTo(ChronoUnit.MILLIS)));
-            record("operator.paused", pause);
+            recordAudit("operator.paused", pause);
         }
     }
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public void forget(RunId run, String deployment) {
-        Optional<PauseRow> row = findByIdOptional(key(run, deployment));
-        row.ifPresent(held -> {
-            OperatorPause pause = held.pause();
-            delete(held);
-            record("operator.released", pause);
+    public void deletePause(RunId run, String deploymentUid) {
+        Optional<PauseRow> row = findByIdOptional(toKey(run, deploymentUid));
+        row.ifPresent(storedRow -> {
+            OperatorPause pause = storedRow.toPause();
+            delete(storedRow);
+            recordAudit("operator.released", pause);
         });
     }
 
-    private static PauseRow.Key key(RunId run, String deployment) {
-        return new PauseRow.Key(run.value(), deployment);
+    private static PauseRow.Key toKey(RunId run, String deploymentUid) {
+        return new PauseRow.Key(run.value(), deploymentUid);
     }
 
-    private void record(String act, OperatorPause pause) {
+    private void recordAudit(String action, OperatorPause pause) {
         audit.record(
                 Actor.CONVOY,
-                act,
+                action,
                 "cluster:" + pause.cluster(),
                 Map.of(
                         "run", pause.run().toString(),
                         "operator", pause.operator().toString(),
-                        "replicas", pause.replicas()));
+                        "replicas", pause.originalReplicas()));
     }
 
     @Override
-    public <T> Optional<T> alone(String deployment, Callable<T> work) {
-        return AdvisoryLocks.tryWithLock(getEntityManager(), "convoy/operator/" + deployment, LONGEST_WORK, work);
+    public <T> Optional<T> tryWithLock(String deploymentUid, Callable<T> task) {
+        return AdvisoryLocks.tryWithLock(getEntityManager(), "convoy/operator/" + deploymentUid, LOCK_TIMEOUT, task);
     }
 }

@@ -3,9 +3,9 @@ package io.convoy.kubernetes.operators;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 @Singleton
 final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final KubernetesClusters clusters;
-    private final OperatorPauses pauses;
+    private final KubernetesClients kubernetesClients;
+    private final OperatorPauseManager pauseManager;
 
-    ResumeOperatorsHandler(KubernetesClusters clusters, OperatorPauses pauses) {
-        this.clusters = clusters;
-        this.pauses = pauses;
+    ResumeOperatorsHandler(KubernetesClients kubernetesClients, OperatorPauseManager pauseManager) {
+        this.kubernetesClients = kubernetesClients;
+        this.pauseManager = pauseManager;
     }
 
     @Override
@@ -33,24 +33,24 @@ final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> 
 
     @Override
     public Outcome advance(ResumeOperators step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            Sides sides = Sides.of(context.cluster(), clusters);
-            return outcome(step.operators().stream()
-                    .map(operator -> pauses.resume(sides.old().api(), operator, context.run()))
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides sides = KubernetesSides.of(context.cluster(), kubernetesClients);
+            return toOutcome(step.operators().stream()
+                    .map(operator -> pauseManager.resumeOperator(sides.source().api(), operator, context.run()))
                     .toList());
         });
     }
 
-    static Outcome outcome(List<OperatorPauses.Standing> standings) {
-        List<String> words =
-                standings.stream().map(OperatorPauses.Standing::words).toList();
-        return standings.stream().allMatch(OperatorPauses.Standing::reached)
-                ? new Outcome.Done(words)
+    static Outcome toOutcome(List<OperatorPauseManager.ScalingStatus> statuses) {
+        List<String> descriptions =
+                statuses.stream().map(OperatorPauseManager.ScalingStatus::description).toList();
+        return statuses.stream().allMatch(OperatorPauseManager.ScalingStatus::isComplete)
+                ? new Outcome.Done(descriptions)
                 : Outcome.waiting(
-                        standings.stream()
-                                .filter(standing -> !standing.reached())
-                                .map(OperatorPauses.Standing::words)
+                        statuses.stream()
+                                .filter(status -> !status.isComplete())
+                                .map(OperatorPauseManager.ScalingStatus::description)
                                 .collect(Collectors.joining("; ")),
-                        LOOK_AGAIN);
+                        POLL_INTERVAL);
     }
 }

@@ -19,55 +19,55 @@ import java.util.stream.Stream;
  */
 final class AftercareSteps {
 
-    private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_BACKUP = Duration.ofDays(3);
+    private static final Duration EXPECTED_DURATION = Duration.ofMinutes(1);
+    private static final Duration BACKUP_TIMEOUT = Duration.ofDays(3);
 
     private AftercareSteps() {}
 
-    static List<StepDraft> of(KubernetesMove move) {
+    static List<StepDraft> of(KubernetesMigration migration) {
         List<StepDraft> steps = new ArrayList<>();
-        move.manifest().map(K8ssandraCluster::new).ifPresent(cluster -> {
+        migration.manifest().map(K8ssandraCluster::new).ifPresent(cluster -> {
             if (cluster.hasMedusa()) {
-                cluster.datacenters().forEach(datacenter -> steps.add(backUp(datacenter.cassandraName())));
+                cluster.datacenters().forEach(datacenter -> steps.add(backupStep(datacenter.cassandraName())));
             }
             if (cluster.hasOwnReaper()) {
-                steps.add(step("await-reaper", "Wait until Reaper runs on the new side", new AwaitReaper())
+                steps.add(aftercareStep("await-reaper", "Wait until Reaper runs on the new side", new AwaitReaper())
                         .withReason("Without repairs deleted rows come back after gc_grace_seconds."));
             }
             if (cluster.datacenters().stream()
                     .anyMatch(datacenter -> datacenter.metricsPort().isPresent())) {
-                steps.add(step("scrape-metrics", "Ask the new pods for their metrics", new ScrapeMetrics())
+                steps.add(aftercareStep("scrape-metrics", "Ask the new pods for their metrics", new ScrapeMetrics())
                         .withReason("No alert fires for a node that has no metrics."));
             }
         });
-        List<Release> releases = releases(move);
+        List<Release> releases = listOldReleases(migration);
         if (!releases.isEmpty()) {
             steps.add(
-                    step("report-releases", "List the Helm releases of the old side", new ReportReleases(releases))
+                    aftercareStep("report-releases", "List the Helm releases of the old side", new ReportReleases(releases))
                             .withReason(
                                     "An upgrade of a release that is left creates its resources anew. Convoy uninstalls none."));
         }
         return steps;
     }
 
-    private static StepDraft backUp(String datacenter) {
-        return step("back-up-" + datacenter, "Back " + datacenter + " up with Medusa", new BackUpDatacenter(datacenter))
+    private static StepDraft backupStep(String datacenter) {
+        return aftercareStep("back-up-" + datacenter, "Back " + datacenter + " up with Medusa", new BackUpDatacenter(datacenter))
                 .withReason("Backups of the old datacenters cannot be restored under this name.")
-                .withTimeLimit(LONGEST_BACKUP);
+                .withTimeLimit(BACKUP_TIMEOUT);
     }
 
-    private static List<Release> releases(KubernetesMove move) {
+    private static List<Release> listOldReleases(KubernetesMigration migration) {
         return Stream.concat(
-                        move.old().flatMap(cluster -> cluster.resource().release()).stream(),
-                        move.view().stream()
-                                .flatMap(view -> view.old().operators().stream())
+                        migration.sourceCluster().flatMap(cluster -> cluster.resource().helmRelease()).stream(),
+                        migration.snapshot().stream()
+                                .flatMap(view -> view.source().operators().stream())
                                 .flatMap(operator -> operator.release().stream()))
                 .distinct()
                 .toList();
     }
 
-    private static StepDraft step(String word, String title, Step apply) {
-        return StepDraft.of("aftercare", word, title, apply, MINUTE)
+    private static StepDraft aftercareStep(String stepId, String title, Step action) {
+        return StepDraft.of("aftercare", stepId, title, action, EXPECTED_DURATION)
                 .notUndone("This step comes after the point of no return.");
     }
 }

@@ -3,8 +3,8 @@ package io.convoy.kubernetes.planning;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.model.OperatorFound;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KubernetesStep.CheckKubernetes;
 import jakarta.inject.Singleton;
@@ -16,12 +16,12 @@ import java.util.Optional;
 @Singleton
 final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
-    private final KubernetesSurvey survey;
+    private final KubernetesStateReader stateReader;
 
-    CheckKubernetesHandler(KubernetesSurvey survey) {
-        this.survey = survey;
+    CheckKubernetesHandler(KubernetesStateReader stateReader) {
+        this.stateReader = stateReader;
     }
 
     @Override
@@ -31,22 +31,22 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
 
     @Override
     public Outcome advance(CheckKubernetes step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            KubernetesView view = survey.look(context.cluster());
-            List<Finding> findings = KubernetesFindings.of(new KubernetesMove(
-                    context.cluster(), Optional.of(view), K8ssandraPlanner.template(context.cluster())));
-            String blockers = KubernetesFindings.blockers(findings);
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSnapshot view = stateReader.readSnapshot(context.cluster());
+            List<Finding> findings = KubernetesFindings.of(new KubernetesMigration(
+                    context.cluster(), Optional.of(view), K8ssandraPlanner.loadTemplate(context.cluster())));
+            String blockers = KubernetesFindings.describeBlockers(findings);
             return blockers.isEmpty()
                     ? Outcome.done(
-                            "Saw " + described(view.old()) + " and " + described(view.fresh()) + ", and no blocker")
-                    : new Outcome.Blocked(blockers, LOOK_AGAIN);
+                            "Saw " + describeSide(view.source()) + " and " + describeSide(view.target()) + ", and no blocker")
+                    : new Outcome.Blocked(blockers, BLOCKED_POLL_INTERVAL);
         });
     }
 
-    private static String described(KubernetesView.SideView side) {
+    private static String describeSide(KubernetesSnapshot.SideSnapshot side) {
         return "Kubernetes " + side.version() + " with "
                 + String.join(
                         ", ",
-                        side.operators().stream().map(OperatorFound::toString).toList());
+                        side.operators().stream().map(InstalledOperator::toString).toList());
     }
 }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.KubernetesTrouble;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesException;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
@@ -30,88 +30,88 @@ final class K8ssandraPlanner implements Planner {
 
     private static final YAMLMapper YAML = new YAMLMapper();
 
-    private final KubernetesSurvey survey;
-    private final DatacenterPlanner datacenters;
+    private final KubernetesStateReader stateReader;
+    private final DatacenterPlanner datacenterPlanner;
 
-    K8ssandraPlanner(KubernetesSurvey survey, DatacenterPlanner datacenters) {
-        this.survey = survey;
-        this.datacenters = datacenters;
+    K8ssandraPlanner(KubernetesStateReader stateReader, DatacenterPlanner datacenterPlanner) {
+        this.stateReader = stateReader;
+        this.datacenterPlanner = datacenterPlanner;
     }
 
     @Override
     public String strategy() {
-        return KubernetesMove.STRATEGY;
+        return KubernetesMigration.STRATEGY;
     }
 
     @Override
     public ChangePlan createPlan(String fleet, Cluster cluster) {
-        return datacenters.createPlan(fleet, cluster, look(cluster));
+        return datacenterPlanner.createPlan(fleet, cluster, buildPhases(cluster));
     }
 
     @Override
     public List<Fact> readFacts(Cluster cluster) {
-        return datacenters.readFacts(cluster, look(cluster));
+        return datacenterPlanner.readFacts(cluster, buildPhases(cluster));
     }
 
     @Override
     public Optional<List<String>> describeClients(Cluster cluster) {
-        return datacenters.describeClients(cluster);
+        return datacenterPlanner.describeClients(cluster);
     }
 
-    private PlatformPhases look(Cluster cluster) {
-        Sides.require(cluster);
+    private PlatformPhases buildPhases(Cluster cluster) {
+        KubernetesSides.requireAccessSettings(cluster);
         try {
             return KubernetesPhases.of(
-                    new KubernetesMove(cluster, Optional.of(survey.look(cluster)), template(cluster)));
-        } catch (KubernetesTrouble e) {
-            return unseen(KubernetesPhases.of(new KubernetesMove(cluster, Optional.empty(), Resource.EMPTY)), e);
+                    new KubernetesMigration(cluster, Optional.of(stateReader.readSnapshot(cluster)), loadTemplate(cluster)));
+        } catch (KubernetesException e) {
+            return addUnreachableBlocker(KubernetesPhases.of(new KubernetesMigration(cluster, Optional.empty(), Resource.EMPTY)), e);
         }
     }
 
-    private static PlatformPhases unseen(PlatformPhases sketch, KubernetesTrouble trouble) {
-        List<Finding> findings = new ArrayList<>(sketch.findings());
+    private static PlatformPhases addUnreachableBlocker(PlatformPhases phases, KubernetesException exception) {
+        List<Finding> findings = new ArrayList<>(phases.findings());
         findings.add(new Finding(
                 Finding.Severity.BLOCKER,
                 "kubernetes",
-                trouble.getMessage() + ". This plan is a sketch: the K8ssandraCluster is unknown.",
+                exception.getMessage() + ". This plan is a sketch: the K8ssandraCluster is unknown.",
                 "Correct that, then plan again."));
         return new PlatformPhases(
-                sketch.strategy(),
-                sketch.summary(),
+                phases.strategy(),
+                phases.summary(),
                 findings,
-                sketch.facts(),
-                sketch.datacenters(),
-                sketch.prepareSteps(),
-                sketch.startSteps(),
-                sketch.detachSteps(),
-                sketch.retireSteps(),
-                sketch.aftercareSteps(),
-                sketch.rebuildPlanner());
+                phases.facts(),
+                phases.datacenters(),
+                phases.prepareSteps(),
+                phases.startSteps(),
+                phases.detachSteps(),
+                phases.retireSteps(),
+                phases.aftercareSteps(),
+                phases.rebuildPlanner());
     }
 
     /**
      * Loads the user's template, which is merged into the generated K8ssandraCluster; an empty resource if the
      * inventory names none.
      */
-    static Resource template(Cluster cluster) {
+    static Resource loadTemplate(Cluster cluster) {
         return cluster.target()
                 .flatMap(target -> target.access())
                 .flatMap(Access::kubernetes)
-                .flatMap(place -> place.template())
-                .map(K8ssandraPlanner::read)
+                .flatMap(access -> access.template())
+                .map(K8ssandraPlanner::readTemplateFile)
                 .orElse(Resource.EMPTY);
     }
 
-    private static Resource read(SecretReference file) {
+    private static Resource readTemplateFile(SecretReference file) {
         String text = file.findSecret(System::getenv)
-                .orElseThrow(() -> new KubernetesTrouble(
+                .orElseThrow(() -> new KubernetesException(
                         "The template " + file + " cannot be read: check that it exists, and that convoy.secrets in the"
                                 + " server's configuration allows it",
                         true));
         try {
             return new Resource(YAML.readValue(text, new TypeReference<Map<String, Object>>() {}));
         } catch (IOException e) {
-            throw new KubernetesTrouble("The template " + file + " is not YAML", true);
+            throw new KubernetesException("The template " + file + " is not YAML", true);
         }
     }
 }

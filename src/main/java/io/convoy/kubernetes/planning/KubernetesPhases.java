@@ -3,7 +3,7 @@ package io.convoy.kubernetes.planning;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
-import io.convoy.kubernetes.model.OperatorFound;
+import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Fact.Weight;
@@ -43,44 +43,44 @@ final class KubernetesPhases {
     private static final String SAFETY = "safety";
     private static final String PROVISION = "provision";
     private static final String RETIREMENT = "retirement";
-    private static final String GONE = "This step comes after the point of no return.";
+    private static final String AFTER_POINT_OF_NO_RETURN = "This step comes after the point of no return.";
 
-    private static final Duration MOMENT = Duration.ofSeconds(10);
-    private static final Duration A_POD = Duration.ofMinutes(3);
+    private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
+    private static final Duration DURATION_PER_POD = Duration.ofMinutes(3);
 
-    private final KubernetesMove move;
+    private final KubernetesMigration migration;
 
-    private KubernetesPhases(KubernetesMove move) {
-        this.move = move;
+    private KubernetesPhases(KubernetesMigration migration) {
+        this.migration = migration;
     }
 
-    static PlatformPhases of(KubernetesMove move) {
-        KubernetesPhases phases = new KubernetesPhases(move);
+    static PlatformPhases of(KubernetesMigration migration) {
+        KubernetesPhases phases = new KubernetesPhases(migration);
         return new PlatformPhases(
-                KubernetesMove.STRATEGY,
-                "The cluster moves from " + move.oldPlace() + " to " + move.newPlace()
+                KubernetesMigration.STRATEGY,
+                "The cluster moves from " + migration.sourceAccess() + " to " + migration.targetAccess()
                         + " on Kubernetes. While it does, the operators of the old side are paused.",
-                KubernetesFindings.of(move),
+                KubernetesFindings.of(migration),
                 phases.facts(),
-                move.knownDatacenters(),
-                phases.prepare(),
-                phases.start(),
-                List.of(phases.detach()),
-                phases.retire(),
-                AftercareSteps.of(move),
-                move.newPlace().standardRebuild() ? Optional.of(new StandardRebuild(move)) : Optional.empty());
+                migration.knownDatacenters(),
+                phases.preparationSteps(),
+                phases.provisioningSteps(),
+                List.of(phases.detachStep()),
+                phases.retirementSteps(),
+                AftercareSteps.of(migration),
+                migration.targetAccess().standardRebuild() ? Optional.of(new StandardRebuild(migration)) : Optional.empty());
     }
 
     private List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
-        facts.add(new Fact("kubernetes.old", move.oldPlace().toString(), Weight.BINDING));
-        facts.add(new Fact("kubernetes.new", move.newPlace().toString(), Weight.BINDING));
-        move.view().ifPresent(view -> {
-            facts.add(new Fact("kubernetes.operators", String.join(", ", names(operators())), Weight.BINDING));
-            facts.add(new Fact("kubernetes.old.software", software(view.old()), Weight.INFORMATIVE));
-            facts.add(new Fact("kubernetes.new.software", software(view.fresh()), Weight.INFORMATIVE));
+        facts.add(new Fact("kubernetes.old", migration.sourceAccess().toString(), Weight.BINDING));
+        facts.add(new Fact("kubernetes.new", migration.targetAccess().toString(), Weight.BINDING));
+        migration.snapshot().ifPresent(snapshot -> {
+            facts.add(new Fact("kubernetes.operators", String.join(", ", toOperatorNames(sourceOperators())), Weight.BINDING));
+            facts.add(new Fact("kubernetes.old.software", describeSoftware(snapshot.source()), Weight.INFORMATIVE));
+            facts.add(new Fact("kubernetes.new.software", describeSoftware(snapshot.target()), Weight.INFORMATIVE));
         });
-        move.manifest()
+        migration.manifest()
                 .ifPresent(manifest -> facts.add(new Fact(
                         "kubernetes.manifest",
                         io.convoy.base.Digest.of(new ApplyCluster(manifest.tree(), List.of()).toString())
@@ -89,92 +89,92 @@ final class KubernetesPhases {
         return facts;
     }
 
-    private static String software(KubernetesView.SideView side) {
+    private static String describeSoftware(KubernetesSnapshot.SideSnapshot side) {
         return "Kubernetes " + side.version() + ", "
                 + String.join(
                         ", ",
                         side.operators().stream()
-                                .map(OperatorFound::toString)
+                                .map(InstalledOperator::toString)
                                 .sorted()
                                 .toList());
     }
 
-    private List<Operator> operators() {
-        return move.view().stream()
-                .flatMap(view -> view.old().operators().stream())
-                .map(OperatorFound::operator)
+    private List<Operator> sourceOperators() {
+        return migration.snapshot().stream()
+                .flatMap(snapshot -> snapshot.source().operators().stream())
+                .map(InstalledOperator::operator)
                 .toList();
     }
 
-    private static List<String> names(List<Operator> operators) {
+    private static List<String> toOperatorNames(List<Operator> operators) {
         return operators.stream().map(Operator::toString).toList();
     }
 
-    private List<StepDraft> prepare() {
+    private List<StepDraft> preparationSteps() {
         List<StepDraft> steps = new ArrayList<>();
         steps.add(StepDraft.of(
                         "preflight",
                         "check-kubernetes",
                         "Check both Kubernetes clusters",
                         new CheckKubernetes(),
-                        MOMENT)
+                        SHORT_STEP_DURATION)
                 .withReason("A permission, an operator or a storage class that is missing would stop the run halfway.")
                 .notUndone("This step changes nothing."));
-        List<String> unprotected = unprotected();
-        if (!unprotected.isEmpty()) {
+        List<String> unprotectedDatacenters = findUnprotectedDatacenters();
+        if (!unprotectedDatacenters.isEmpty()) {
             steps.add(StepDraft.of(
                             SAFETY,
                             "keep-volumes",
-                            "Protect the volumes of " + String.join(", ", unprotected),
-                            new KeepVolumes(unprotected, true),
-                            MOMENT)
+                            "Protect the volumes of " + String.join(", ", unprotectedDatacenters),
+                            new KeepVolumes(unprotectedDatacenters, true),
+                            SHORT_STEP_DURATION)
                     .withReason("By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
                             + " back is lost.")
-                    .undoneBy(new KeepVolumes(unprotected, false), "The annotation is removed again."));
+                    .undoneBy(new KeepVolumes(unprotectedDatacenters, false), "The annotation is removed again."));
         }
         steps.add(StepDraft.of(
                         SAFETY,
                         "pause-operators",
                         "Pause the operators of the old side",
-                        new PauseOperators(operators()),
-                        MOMENT.multipliedBy(3))
+                        new PauseOperators(sourceOperators()),
+                        SHORT_STEP_DURATION.multipliedBy(3))
                 .withReason(
                         "The old operator knows only its own datacenters, and takes every other one out of system_auth."
                                 + " Nobody could log in to the new nodes.")
                 .undoneBy(
-                        new ResumeOperators(operators()),
+                        new ResumeOperators(sourceOperators()),
                         "They get their replicas back; by then nothing is left that they would change."));
         return steps;
     }
 
     /** Returns the source datacenters whose volumes are not yet protected from deletion. */
-    private List<String> unprotected() {
-        return move.datacenters().stream()
+    private List<String> findUnprotectedDatacenters() {
+        return migration.sourceDatacenters().stream()
                 .filter(datacenter -> !datacenter.keepsVolumes())
                 .map(CassandraDatacenter::name)
                 .toList();
     }
 
-    private List<StepDraft> start() {
-        String name = move.newPlace().cluster();
-        int nodes = move.planned().stream()
-                .mapToInt(planned -> planned.datacenter().nodeCount())
+    private List<StepDraft> provisioningSteps() {
+        String name = migration.targetAccess().cluster();
+        int nodeCount = migration.targetDatacenters().stream()
+                .mapToInt(target -> target.datacenter().nodeCount())
                 .sum();
         CopySecrets secrets = new CopySecrets(
-                move.old().map(K8ssandraCluster::superuserSecret).orElse(name + "-superuser"),
-                move.old().map(K8ssandraCluster::otherSecrets).orElse(List.of()));
+                migration.sourceCluster().map(K8ssandraCluster::superuserSecret).orElse(name + "-superuser"),
+                migration.sourceCluster().map(K8ssandraCluster::otherSecrets).orElse(List.of()));
         return List.of(
-                StepDraft.of(PROVISION, "copy-secrets", "Copy the secrets that the cluster uses", secrets, MOMENT)
+                StepDraft.of(PROVISION, "copy-secrets", "Copy the secrets that the cluster uses", secrets, SHORT_STEP_DURATION)
                         .withReason("Both sides share one table of roles. With another superuser's secret the new operator"
                                 + " would change the roles of the running cluster.")
                         .undoneBy(new DeleteSecrets(secrets.all()), "Only copies that Convoy made are deleted."),
                 StepDraft.of(
                                 PROVISION,
                                 "apply-" + name,
-                                "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodes, "node"),
+                                "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodeCount, "node"),
                                 new ApplyCluster(
-                                        move.manifest().map(Resource::tree).orElse(java.util.Map.of()), move.changes()),
-                                A_POD.multipliedBy(nodes))
+                                        migration.manifest().map(Resource::tree).orElse(java.util.Map.of()), migration.manifestChanges()),
+                                DURATION_PER_POD.multipliedBy(nodeCount))
                         .withReason("Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
                                 + " datacenters in externalDatacenters, so that its operator leaves them their replicas"
                                 + " of system_auth. The operator fills no datacenter that is the first of its cluster;"
@@ -185,57 +185,57 @@ final class KubernetesPhases {
                                         + " empty."));
     }
 
-    private StepDraft detach() {
-        String name = move.newPlace().cluster();
+    private StepDraft detachStep() {
+        String name = migration.targetAccess().cluster();
         return StepDraft.of(
                         RETIREMENT,
                         "detach-" + name,
                         "Remove the old datacenters from " + name,
                         new DetachCluster(name),
-                        MOMENT)
-                .withReason("As long as externalDatacenters names " + String.join(" and ", move.sources())
-                        + ", the new operator gives " + (move.sources().size() == 1 ? "it" : "them") + " back "
-                        + (move.sources().size() == 1 ? "its" : "their")
+                        SHORT_STEP_DURATION)
+                .withReason("As long as externalDatacenters names " + String.join(" and ", migration.sourceDatacenterNames())
+                        + ", the new operator gives " + (migration.sourceDatacenterNames().size() == 1 ? "it" : "them") + " back "
+                        + (migration.sourceDatacenterNames().size() == 1 ? "its" : "their")
                         + " replicas of system_auth after every change.")
-                .notUndone(GONE);
+                .notUndone(AFTER_POINT_OF_NO_RETURN);
     }
 
-    private List<StepDraft> retire() {
-        String name = move.oldPlace().cluster();
-        List<String> datacenters = unprotected();
-        String version = move.old().stream()
-                .flatMap(found -> found.datacenters().stream())
+    private List<StepDraft> retirementSteps() {
+        String name = migration.sourceAccess().cluster();
+        List<String> datacenters = findUnprotectedDatacenters();
+        String version = migration.sourceCluster().stream()
+                .flatMap(source -> source.datacenters().stream())
                 .flatMap(datacenter -> datacenter.version().stream())
                 .findFirst()
-                .orElse(move.cluster().version());
+                .orElse(migration.cluster().version());
         return List.of(
                 StepDraft.of(
                                 RETIREMENT,
                                 "retire-" + name,
                                 "Mark the old K8ssandraCluster " + name + " for deletion",
-                                new RetireCluster(name, version, move.nodes()),
-                                MOMENT)
+                                new RetireCluster(name, version, migration.sourceNodesByDatacenter()),
+                                SHORT_STEP_DURATION)
                         .withReason("Its operators are still paused, so the deletion waits for them. When they run again,"
                                 + " it is the first thing that they see; otherwise they would start the nodes"
                                 + " anew, with outdated rows.")
-                        .notUndone(GONE),
+                        .notUndone(AFTER_POINT_OF_NO_RETURN),
                 StepDraft.of(
                                 RETIREMENT,
                                 "resume-operators",
                                 "Let the operators of the old side run again",
-                                new ResumeOperators(operators()),
-                                MOMENT.multipliedBy(3))
+                                new ResumeOperators(sourceOperators()),
+                                SHORT_STEP_DURATION.multipliedBy(3))
                         .withReason("Only they can remove what they have made: a deletion waits for their finalizers.")
-                        .notUndone(GONE),
+                        .notUndone(AFTER_POINT_OF_NO_RETURN),
                 StepDraft.of(
                                 RETIREMENT,
                                 "clear-" + name,
                                 "Wait until nothing is left of " + name,
                                 new ClearCluster(name, datacenters),
-                                A_POD)
+                                DURATION_PER_POD)
                         .withReason("The volumes were protected at the beginning. Their data is outdated now, and costs"
                                 + " money.")
-                        .notUndone(GONE)
+                        .notUndone(AFTER_POINT_OF_NO_RETURN)
                         .withTimeLimit(Duration.ofDays(7)));
     }
 }

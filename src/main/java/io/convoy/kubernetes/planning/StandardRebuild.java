@@ -18,67 +18,67 @@ import java.util.List;
  * through the Management API of its pods, because its operator does not accept an external datacenter as a source. The
  * operator rebuilds every further datacenter from the first.
  */
-record StandardRebuild(KubernetesMove move) implements PlatformPhases.RebuildPlanner {
+record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.RebuildPlanner {
 
     private static final String PHASE = "rebuild";
-    private static final Duration MOMENT = Duration.ofSeconds(10);
+    private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
 
     @Override
-    public List<StepDraft> planRebuild(DatacenterRebuildInput filling) {
-        return filling.sibling()
-                .map(sibling -> List.of(clear(filling.target()), byOperator(filling, sibling)))
-                .orElseGet(() -> List.of(byPods(filling)));
+    public List<StepDraft> planRebuild(DatacenterRebuildInput request) {
+        return request.sibling()
+                .map(sibling -> List.of(clearTaskStep(request.target()), operatorRebuildStep(request, sibling)))
+                .orElseGet(() -> List.of(managementApiRebuildStep(request)));
     }
 
-    private StepDraft byPods(DatacenterRebuildInput filling) {
-        int racks = planned(filling).racks().size();
-        return rebuild(
-                        filling,
+    private StepDraft managementApiRebuildStep(DatacenterRebuildInput request) {
+        int rackCount = findTargetDatacenter(request).racks().size();
+        return draftRebuildStep(
+                        request,
                         "through the Management API",
-                        new RebuildPods(filling.target(), filling.source()),
-                        racks)
+                        new RebuildPods(request.target(), request.source()),
+                        rackCount)
                 .withReason(
                         "The inventory asks for a standard rebuild. One rack after the other, each pod copies its ranges"
                                 + " from the nearest replica, and may miss rows that only a quorum had.");
     }
 
-    private static StepDraft clear(String target) {
-        ClearRebuildTask clear = new ClearRebuildTask(target);
+    private static StepDraft clearTaskStep(String target) {
+        ClearRebuildTask clearTask = new ClearRebuildTask(target);
         return StepDraft.of(
-                        PHASE, "clear-task-" + target, "Remove the earlier rebuild task of " + target, clear, MOMENT)
+                        PHASE, "clear-task-" + target, "Remove the earlier rebuild task of " + target, clearTask, SHORT_STEP_DURATION)
                 .withReason("k8ssandra-operator would take a finished task of the same name for the new one, and copy"
                         + " nothing.")
-                .undoneBy(clear, "With its order the operator would give the keyspaces their new replicas back.");
+                .undoneBy(clearTask, "With its order the operator would give the keyspaces their new replicas back.");
     }
 
-    private StepDraft byOperator(DatacenterRebuildInput filling, String sibling) {
-        Step step = new RebuildByOperator(filling.target(), sibling, filling.replicas());
-        return rebuild(
-                        filling,
+    private StepDraft operatorRebuildStep(DatacenterRebuildInput request, String sibling) {
+        Step step = new RebuildByOperator(request.target(), sibling, request.replicas());
+        return draftRebuildStep(
+                        request,
                         "from " + sibling + " by its operator",
                         step,
-                        planned(filling).nodeCount())
+                        findTargetDatacenter(request).nodeCount())
                 .withReason("The operator rebuilds one pod after the other, and calls the rebuild finished even if each of"
                         + " them has failed. Convoy reads the result of every pod from the task.");
     }
 
-    private static StepDraft rebuild(DatacenterRebuildInput filling, String how, Step step, int turns) {
-        String target = filling.target();
+    private static StepDraft draftRebuildStep(DatacenterRebuildInput request, String methodDescription, Step step, int sequentialBatches) {
+        String target = request.target();
         return StepDraft.of(
                         PHASE,
                         "rebuild-" + target,
-                        "Rebuild " + target + " " + how,
+                        "Rebuild " + target + " " + methodDescription,
                         step,
-                        filling.expected().multipliedBy(turns))
+                        request.expected().multipliedBy(sequentialBatches))
                 .undoneBy(
                         new DeliverHints(target),
                         "The new nodes deliver their hints before the rollback deletes their copies.");
     }
 
-    private Datacenter planned(DatacenterRebuildInput filling) {
-        return move.planned().stream()
+    private Datacenter findTargetDatacenter(DatacenterRebuildInput request) {
+        return migration.targetDatacenters().stream()
                 .map(TargetDatacenter::datacenter)
-                .filter(datacenter -> datacenter.name().equals(filling.target()))
+                .filter(datacenter -> datacenter.name().equals(request.target()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -3,9 +3,9 @@ package io.convoy.kubernetes.rebuild;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -17,12 +17,12 @@ import java.time.Duration;
 @Singleton
 final class ClearRebuildTaskHandler implements StatelessHandler<ClearRebuildTask> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    ClearRebuildTaskHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    ClearRebuildTaskHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -32,14 +32,14 @@ final class ClearRebuildTaskHandler implements StatelessHandler<ClearRebuildTask
 
     @Override
     public Outcome advance(ClearRebuildTask step, StepContext context) {
-        return PatientLook.patiently(() -> {
-            RebuildOrder order = RebuildOrder.of(Sides.of(context.cluster(), clusters), step.datacenter());
-            if (!order.stands() && order.task().isEmpty()) {
-                return Outcome.done("There is no task " + order.taskName() + ", and no order for one");
+        return ApiErrorPolicy.runPoll(() -> {
+            OperatorRebuildRequest request = OperatorRebuildRequest.of(KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
+            if (!request.isActive() && request.findTask().isEmpty()) {
+                return Outcome.done("There is no task " + request.taskName() + ", and no order for one");
             }
-            order.withdraw();
-            order.deleteTask();
-            return Outcome.waiting("Deleting the task " + order.taskName(), LOOK_AGAIN);
+            request.withdraw();
+            request.deleteTask();
+            return Outcome.waiting("Deleting the task " + request.taskName(), POLL_INTERVAL);
         });
     }
 }

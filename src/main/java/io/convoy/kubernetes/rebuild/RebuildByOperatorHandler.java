@@ -5,9 +5,9 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Plurals;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -20,12 +20,12 @@ import java.util.Optional;
 @Singleton
 final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, RebuildByOperatorHandler.FailedTask> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    RebuildByOperatorHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    RebuildByOperatorHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -40,44 +40,44 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
 
     @Override
     public Outcome advance(RebuildByOperator step, StepContext context, StepMemory<FailedTask> memory) {
-        return PatientLook.patiently(() -> {
-            RebuildOrder order = RebuildOrder.of(Sides.of(context.cluster(), clusters), step.datacenter());
-            return order.task().map(task -> follow(step, order, task, memory)).orElseGet(() -> ask(step, order));
+        return ApiErrorPolicy.runPoll(() -> {
+            OperatorRebuildRequest request = OperatorRebuildRequest.of(KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
+            return request.findTask().map(task -> followTask(step, request, task, memory)).orElseGet(() -> requestRebuild(step, request));
         });
     }
 
-    private static Outcome ask(RebuildByOperator step, RebuildOrder order) {
-        if (!order.stands()) {
-            order.give(step.source(), step.replicas());
+    private static Outcome requestRebuild(RebuildByOperator step, OperatorRebuildRequest request) {
+        if (!request.isActive()) {
+            request.submit(step.source(), step.replicas());
         }
-        String error = order.side()
-                .existing()
+        String error = request.side()
+                .requireCluster()
                 .error()
-                .map(said -> "; it says: " + said)
+                .map(message -> "; it says: " + message)
                 .orElse("");
         return Outcome.waiting(
-                "k8ssandra-operator has not made the task " + order.taskName() + " yet" + error, LOOK_AGAIN);
+                "k8ssandra-operator has not made the task " + request.taskName() + " yet" + error, POLL_INTERVAL);
     }
 
-    private static Outcome follow(
-            RebuildByOperator step, RebuildOrder order, RebuildTask task, StepMemory<FailedTask> memory) {
-        int pods = order.datacenter().size();
+    private static Outcome followTask(
+            RebuildByOperator step, OperatorRebuildRequest request, RebuildTask task, StepMemory<FailedTask> memory) {
+        int podCount = request.datacenter().size();
         if (!task.hasEnded()) {
-            return new Outcome.Waiting(task.progress(pods), LOOK_AGAIN);
+            return new Outcome.Waiting(task.toProgress(podCount), POLL_INTERVAL);
         }
-        order.withdraw();
-        Optional<String> fault = task.fault(pods, step.source());
-        if (fault.isEmpty()) {
-            return Outcome.done("The task " + order.taskName() + " has rebuilt " + Plurals.format(pods, "pod") + " from "
+        request.withdraw();
+        Optional<String> failure = task.findFailure(podCount, step.source());
+        if (failure.isEmpty()) {
+            return Outcome.done("The task " + request.taskName() + " has rebuilt " + Plurals.format(podCount, "pod") + " from "
                     + step.source() + ", and failed on none");
         }
-        FailedTask failed = new FailedTask(task.uid());
-        if (memory.get().equals(Optional.of(failed))) {
-            order.deleteTask();
-            return Outcome.waiting("Replacing the failed task " + order.taskName(), LOOK_AGAIN);
+        FailedTask failedTask = new FailedTask(task.uid());
+        if (memory.get().equals(Optional.of(failedTask))) {
+            request.deleteTask();
+            return Outcome.waiting("Replacing the failed task " + request.taskName(), POLL_INTERVAL);
         }
-        memory.set(failed);
-        return Outcome.retry("The task " + order.taskName() + " " + fault.get());
+        memory.set(failedTask);
+        return Outcome.retry("The task " + request.taskName() + " " + failure.get());
     }
 
     /** The task whose failure has already been reported. */

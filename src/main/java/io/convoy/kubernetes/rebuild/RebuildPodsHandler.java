@@ -5,9 +5,9 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.PatientLook;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.plan.model.KubernetesStep.RebuildPods;
@@ -23,15 +23,15 @@ import java.util.TreeMap;
  * lost its job.
  */
 @Singleton
-final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHandler.Jobs> {
+final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHandler.PodJobs> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String COMPLETED = "COMPLETED";
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    RebuildPodsHandler(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    RebuildPodsHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -40,45 +40,45 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
     }
 
     @Override
-    public Class<Jobs> memoryType() {
-        return Jobs.class;
+    public Class<PodJobs> memoryType() {
+        return PodJobs.class;
     }
 
     @Override
-    public Outcome advance(RebuildPods step, StepContext context, StepMemory<Jobs> memory) {
-        return PatientLook.patiently(() -> {
-            Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
-            K8ssandraDatacenter datacenter = side.datacenter(step.datacenter());
-            List<PodNode> pods = side.pods(datacenter);
+    public Outcome advance(RebuildPods step, StepContext context, StepMemory<PodJobs> memory) {
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
+            List<PodNode> pods = side.listPods(datacenter);
             if (pods.size() < datacenter.size()) {
                 return Outcome.waiting(
-                        "Only " + pods.size() + " of " + datacenter.size() + " pods have an address", LOOK_AGAIN);
+                        "Only " + pods.size() + " of " + datacenter.size() + " pods have an address", POLL_INTERVAL);
             }
             Map<String, String> jobs =
-                    new TreeMap<>(memory.get().map(Jobs::byPod).orElse(Map.of()));
+                    new TreeMap<>(memory.get().map(PodJobs::byPod).orElse(Map.of()));
             try {
-                return advance(step, ManagementJobs.of(side, datacenter), pods, jobs);
+                return rebuildNextRack(step, ManagementApiJobs.of(side, datacenter), pods, jobs);
             } finally {
-                memory.set(new Jobs(jobs));
+                memory.set(new PodJobs(jobs));
             }
         });
     }
 
-    private static Outcome advance(RebuildPods step, ManagementJobs api, List<PodNode> pods, Map<String, String> jobs) {
-        List<PodNode> open = pods.stream()
+    private static Outcome rebuildNextRack(RebuildPods step, ManagementApiJobs api, List<PodNode> pods, Map<String, String> jobs) {
+        List<PodNode> unfinishedPods = pods.stream()
                 .filter(pod -> !COMPLETED.equals(jobs.get(pod.pod())))
                 .toList();
-        if (open.isEmpty()) {
+        if (unfinishedPods.isEmpty()) {
             return Outcome.done(
                     "The rebuild from " + step.source() + " is complete on " + String.join(", ", jobs.keySet()));
         }
-        String rack = open.get(0).rack();
+        String rack = unfinishedPods.get(0).rack();
         for (PodNode pod :
-                open.stream().filter(each -> each.rack().equals(rack)).toList()) {
-            Optional<ManagementJobs.Job> job =
-                    Optional.ofNullable(jobs.get(pod.pod())).flatMap(id -> api.find(pod, id));
+                unfinishedPods.stream().filter(candidate -> candidate.rack().equals(rack)).toList()) {
+            Optional<ManagementApiJobs.JobStatus> job =
+                    Optional.ofNullable(jobs.get(pod.pod())).flatMap(id -> api.findJob(pod, id));
             if (job.isEmpty()) {
-                jobs.put(pod.pod(), api.rebuild(pod, step.source()));
+                jobs.put(pod.pod(), api.startRebuild(pod, step.source()));
             } else if (job.get().status().equals(COMPLETED)) {
                 jobs.put(pod.pod(), COMPLETED);
             } else if (job.get().status().equals("ERROR")) {
@@ -87,9 +87,9 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
                         "The rebuild failed on " + pod.pod() + "\n" + job.get().error());
             }
         }
-        int done = pods.size() - open.size();
-        String detail = done + " of " + pods.size() + " pods are rebuilt; rack " + rack + " is at work";
-        return new Outcome.Waiting(Progress.of(detail, (double) done / pods.size(), List.of()), LOOK_AGAIN);
+        int completedCount = pods.size() - unfinishedPods.size();
+        String detail = completedCount + " of " + pods.size() + " pods are rebuilt; rack " + rack + " is at work";
+        return new Outcome.Waiting(Progress.of(detail, (double) completedCount / pods.size(), List.of()), POLL_INTERVAL);
     }
 
     /**
@@ -97,5 +97,5 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
      *
      * @param byPod the job id, or {@code COMPLETED}, by pod name
      */
-    record Jobs(Map<String, String> byPod) {}
+    record PodJobs(Map<String, String> byPod) {}
 }

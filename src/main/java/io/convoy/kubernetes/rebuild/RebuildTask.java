@@ -14,46 +14,46 @@ import java.util.stream.Collectors;
 record RebuildTask(Resource resource) {
 
     String uid() {
-        return resource.text("metadata", "uid").orElse("");
+        return resource.textAt("metadata", "uid").orElse("");
     }
 
     boolean hasEnded() {
-        return resource.isTrue("Complete") || resource.has("status", "completionTime");
+        return resource.isConditionTrue("Complete") || resource.hasValueAt("status", "completionTime");
     }
 
     /**
      * Explains why a finished task did not rebuild all pods from the given source, or returns empty if it did. The
      * pods' own error messages follow on separate lines.
      */
-    Optional<String> fault(int pods, String source) {
-        String errors = resource.entries("status", "podStatuses").entrySet().stream()
-                .filter(pod -> pod.getValue().text("status").equals(Optional.of("ERROR")))
+    Optional<String> findFailure(int podCount, String source) {
+        String errors = resource.entriesAt("status", "podStatuses").entrySet().stream()
+                .filter(pod -> pod.getValue().textAt("status").equals(Optional.of("ERROR")))
                 .map(pod -> "\n" + pod.getKey() + ": "
-                        + pod.getValue().text("error").orElse("no reason is given"))
+                        + pod.getValue().textAt("error").orElse("no reason is given"))
                 .collect(Collectors.joining());
-        if (!errors.isEmpty() || resource.isTrue("Failed") || count("failed") > 0 || count("succeeded") < pods) {
-            return Optional.of("has failed: " + share(pods) + errors);
+        if (!errors.isEmpty() || resource.isConditionTrue("Failed") || countPods("failed") > 0 || countPods("succeeded") < podCount) {
+            return Optional.of("has failed: " + describeProgress(podCount) + errors);
         }
-        return resource.list("spec", "jobs").stream()
-                .flatMap(job -> job.text("args", "source_datacenter").stream())
-                .filter(used -> !used.equals(source))
+        return resource.listAt("spec", "jobs").stream()
+                .flatMap(job -> job.textAt("args", "source_datacenter").stream())
+                .filter(usedSource -> !usedSource.equals(source))
                 .findFirst()
-                .map(used -> "has copied from " + used + ", not from " + source);
+                .map(usedSource -> "has copied from " + usedSource + ", not from " + source);
     }
 
-    Progress progress(int pods) {
-        List<Progress.Part> parts = resource.entries("status", "podStatuses").entrySet().stream()
+    Progress toProgress(int podCount) {
+        List<Progress.Part> parts = resource.entriesAt("status", "podStatuses").entrySet().stream()
                 .map(pod -> new Progress.Part(
-                        pod.getKey(), pod.getValue().text("status").orElse(""), OptionalDouble.empty()))
+                        pod.getKey(), pod.getValue().textAt("status").orElse(""), OptionalDouble.empty()))
                 .toList();
-        return Progress.of(share(pods), (double) count("succeeded") / Math.max(1, pods), parts);
+        return Progress.of(describeProgress(podCount), (double) countPods("succeeded") / Math.max(1, podCount), parts);
     }
 
-    private String share(int pods) {
-        return count("succeeded") + " of " + pods + " pods are rebuilt";
+    private String describeProgress(int podCount) {
+        return countPods("succeeded") + " of " + podCount + " pods are rebuilt";
     }
 
-    private int count(String result) {
-        return resource.number("status", result).orElse(0);
+    private int countPods(String result) {
+        return resource.intAt("status", result).orElse(0);
     }
 }

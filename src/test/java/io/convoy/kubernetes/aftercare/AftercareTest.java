@@ -40,10 +40,10 @@ class AftercareTest {
 
     @Test
     void aBackupCountsWhenMedusaListsAllItsNodesAndAFailedOneIsMadeAnew() {
-        StepMemory<BackUpDatacenterHandler.Failures> memory = new StepMemory<>(Optional.empty());
+        StepMemory<BackUpDatacenterHandler.BackupFailures> memory = new StepMemory<>(Optional.empty());
         backUp(memory);
         backUp(memory);
-        assertThat(jobs()).singleElement().satisfies(job -> assertThat(job.text("spec", "cassandraDatacenter"))
+        assertThat(jobs()).singleElement().satisfies(job -> assertThat(job.textAt("spec", "cassandraDatacenter"))
                 .contains("dc-new"));
 
         finish(ResourceKind.MEDUSA_BACKUP_JOB, 0, "failed", List.of("pod-1"));
@@ -59,7 +59,7 @@ class AftercareTest {
         assertThat(backUp(memory).toString()).startsWith("Done").contains("2 of 2 nodes");
     }
 
-    private Outcome backUp(StepMemory<BackUpDatacenterHandler.Failures> memory) {
+    private Outcome backUp(StepMemory<BackUpDatacenterHandler.BackupFailures> memory) {
         return new BackUpDatacenterHandler(sides).advance(new BackUpDatacenter("dc_new"), context, memory);
     }
 
@@ -101,7 +101,7 @@ class AftercareTest {
         });
         server.start();
         try {
-            StepMemory<ScrapeMetricsHandler.Scraped> memory = new StepMemory<>(Optional.empty());
+            StepMemory<ScrapeMetricsHandler.ScrapeResults> memory = new StepMemory<>(Optional.empty());
             ScrapeMetricsHandler handler = new ScrapeMetricsHandler(sides);
             handler.advance(new ScrapeMetrics(), context, memory);
 

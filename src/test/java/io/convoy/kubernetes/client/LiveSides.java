@@ -10,8 +10,8 @@ public final class LiveSides {
     /**
      * Returns the clients, and allows the inventory to refer to the kubeconfig, as the server's configuration would.
      */
-    public static KubernetesClusters allowed(Path kubeconfig) {
+    public static KubernetesClients allowed(Path kubeconfig) {
         System.setProperty("convoy.secrets.directories", String.valueOf(kubeconfig.getParent()));
-        return new LiveClusters();
+        return new CachingKubernetesClients();
     }
 }

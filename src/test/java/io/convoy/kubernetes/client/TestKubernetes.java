@@ -26,7 +26,7 @@ public final class TestKubernetes implements KubernetesApi {
     private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
 
     private final Map<String, Map<String, Object>> resources = new TreeMap<>();
-    private Predicate<Permission> allowed = permission -> true;
+    private Predicate<RbacPermission> allowed = permission -> true;
 
     /** Returns a cluster with the objects in the given YAML test resource. */
     public static TestKubernetes of(String file) {
@@ -45,23 +45,23 @@ public final class TestKubernetes implements KubernetesApi {
     }
 
     /** Grants only the matching permissions from now on. */
-    public void allow(Predicate<Permission> permissions) {
+    public void allow(Predicate<RbacPermission> permissions) {
         allowed = permissions;
     }
 
     public void put(Map<String, Object> tree) {
         Resource resource = new Resource(tree);
-        resources.put(key(resource.text("kind").orElseThrow(), resource.namespace(), resource.name()), copy(tree));
+        resources.put(key(resource.textAt("kind").orElseThrow(), resource.namespace(), resource.name()), copy(tree));
     }
 
     /** Patches a resource, as another Kubernetes client would. */
     public void change(ResourceKind kind, String namespace, String name, Map<String, ?> patch) {
-        merge(Objects.requireNonNull(resources.get(key(kind.word(), namespace, name)), name), patch);
+        merge(Objects.requireNonNull(resources.get(key(kind.kindName(), namespace, name)), name), patch);
     }
 
     /** Removes a resource despite its finalizers, as happens when the controllers have finished their cleanup. */
     public void remove(ResourceKind kind, String namespace, String name) {
-        resources.remove(key(kind.word(), namespace, name));
+        resources.remove(key(kind.kindName(), namespace, name));
     }
 
     @Override
@@ -71,16 +71,16 @@ public final class TestKubernetes implements KubernetesApi {
 
     /** Returns whether the cluster holds at least one resource of the kind. */
     @Override
-    public boolean knows(ResourceKind kind) {
+    public boolean supportsKind(ResourceKind kind) {
         return resources.values().stream()
                 .map(Resource::new)
-                .anyMatch(resource -> resource.text("kind").equals(Optional.of(kind.word()))
-                        && resource.text("apiVersion").equals(Optional.of(kind.apiVersion())));
+                .anyMatch(resource -> resource.textAt("kind").equals(Optional.of(kind.kindName()))
+                        && resource.textAt("apiVersion").equals(Optional.of(kind.apiVersion())));
     }
 
     @Override
     public Optional<Resource> find(ResourceKind kind, String namespace, String name) {
-        return Optional.ofNullable(resources.get(key(kind.word(), kind.isNamespaced() ? namespace : "", name)))
+        return Optional.ofNullable(resources.get(key(kind.kindName(), kind.isNamespaced() ? namespace : "", name)))
                 .map(tree -> new Resource(copy(tree)));
     }
 
@@ -89,11 +89,11 @@ public final class TestKubernetes implements KubernetesApi {
         List<Resource> found = new ArrayList<>();
         resources.forEach((key, tree) -> {
             Resource resource = new Resource(tree);
-            boolean isMeant = key.startsWith(kind.word() + "/")
+            boolean isMeant = key.startsWith(kind.kindName() + "/")
                     && (namespace.isEmpty() || resource.namespace().equals(namespace));
             if (isMeant
                     && labels.entrySet().stream()
-                            .allMatch(label -> resource.label(label.getKey()).equals(Optional.of(label.getValue())))) {
+                            .allMatch(label -> resource.findLabel(label.getKey()).equals(Optional.of(label.getValue())))) {
                 found.add(new Resource(copy(tree)));
             }
         });
@@ -102,7 +102,7 @@ public final class TestKubernetes implements KubernetesApi {
 
     @Override
     public void apply(ResourceKind kind, Resource manifest) {
-        String key = key(kind.word(), manifest.namespace(), manifest.name());
+        String key = key(kind.kindName(), manifest.namespace(), manifest.name());
         merge(resources.computeIfAbsent(key, ignored -> new LinkedHashMap<>()), copy(manifest.tree()));
     }
 
@@ -114,7 +114,7 @@ public final class TestKubernetes implements KubernetesApi {
     @Override
     public void delete(ResourceKind kind, String namespace, String name) {
         find(kind, namespace, name).ifPresent(resource -> {
-            if (resource.texts("metadata", "finalizers").isEmpty()) {
+            if (resource.textsAt("metadata", "finalizers").isEmpty()) {
                 remove(kind, namespace, name);
             } else {
                 change(kind, namespace, name, Map.of("metadata", Map.of("deletionTimestamp", "2026-01-01T00:00:00Z")));
@@ -123,13 +123,13 @@ public final class TestKubernetes implements KubernetesApi {
     }
 
     @Override
-    public boolean may(Permission permission) {
+    public boolean isAllowed(RbacPermission permission) {
         return allowed.test(permission);
     }
 
     @Override
-    public Socket forward(String namespace, String pod, int port) {
-        throw new KubernetesTrouble("Nothing runs here", true);
+    public Socket openPortForward(String namespace, String pod, int port) {
+        throw new KubernetesException("Nothing runs here", true);
     }
 
     private static String key(String kind, String namespace, String name) {

@@ -26,13 +26,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Holds the source and target Kubernetes clusters of {@code inventory/k8ssandra.yaml} in memory. */
-public final class TestSides implements KubernetesClusters {
+public final class TestSides implements KubernetesClients {
 
     public final TestKubernetes old = TestKubernetes.of("old-side.yaml");
     public final TestKubernetes fresh = TestKubernetes.of("new-side.yaml");
 
     @Override
-    public KubernetesApi to(KubernetesAccess access) {
+    public KubernetesApi getApi(KubernetesAccess access) {
         return access.context().equals(Optional.of("old")) ? old : fresh;
     }
 
@@ -58,7 +58,7 @@ public final class TestSides implements KubernetesClusters {
     public void put(ResourceKind kind, String name, Map<String, ?> rest) {
         fresh.apply(
                 kind,
-                new Resource(Map.of("kind", kind.word(), "metadata", Map.of("name", name, "namespace", "orders"))));
+                new Resource(Map.of("kind", kind.kindName(), "metadata", Map.of("name", name, "namespace", "orders"))));
         fresh.change(kind, "orders", name, rest);
     }
 

@@ -8,11 +8,11 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.kubernetes.client.KubernetesApi;
-import io.convoy.kubernetes.client.KubernetesTrouble;
+import io.convoy.kubernetes.client.KubernetesException;
 import io.convoy.kubernetes.client.TestSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
-import io.convoy.kubernetes.operators.OperatorPauses;
+import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.kubernetes.operators.TestPauses;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
@@ -56,7 +56,7 @@ class ClusterStepsTest {
     @Test
     void theNewClusterIsAppliedOnceAndFollowedUntilItsOperatorsSayReady() {
         ApplyClusterHandler handler = new ApplyClusterHandler(sides);
-        StepMemory<ApplyClusterHandler.Applied> memory = new StepMemory<>(Optional.empty());
+        StepMemory<ApplyClusterHandler.AppliedManifest> memory = new StepMemory<>(Optional.empty());
         ApplyCluster step = new ApplyCluster(MANIFEST, List.of());
 
         handler.advance(step, context, memory);
@@ -143,8 +143,8 @@ class ClusterStepsTest {
         assertThat(handler.advance(new DetachCluster(ORDERS), context)).isInstanceOf(Outcome.Done.class);
         Resource cluster =
                 sides.fresh.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS).orElseThrow();
-        assertThat(cluster.has("spec", "externalDatacenters")).isFalse();
-        assertThat(cluster.at("spec", "cassandra").list("datacenters")).hasSize(1);
+        assertThat(cluster.hasValueAt("spec", "externalDatacenters")).isFalse();
+        assertThat(cluster.childAt("spec", "cassandra").listAt("datacenters")).hasSize(1);
     }
 
     @Test
@@ -169,7 +169,7 @@ class ClusterStepsTest {
         assertThat(sides.old
                         .find(ResourceKind.CASSANDRA_DATACENTER, ORDERS, "dc-old")
                         .orElseThrow()
-                        .annotation("cassandra.datastax.com/delete-pvc"))
+                        .findAnnotation("cassandra.datastax.com/delete-pvc"))
                 .contains("false");
         sides.old.put(Map.of(
                 "kind",
@@ -182,7 +182,7 @@ class ClusterStepsTest {
                         ORDERS,
                         "labels",
                         Map.of("cassandra.datastax.com/datacenter", "dc-old"))));
-        ClearClusterHandler handler = new ClearClusterHandler(sides, new OperatorPauses(new TestPauses()));
+        ClearClusterHandler handler = new ClearClusterHandler(sides, new OperatorPauseManager(new TestPauses()));
         ClearCluster step = new ClearCluster(ORDERS, List.of("dc-old"));
 
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Waiting.class);
@@ -196,16 +196,16 @@ class ClusterStepsTest {
 
     @Test
     void anApiServerThatIsAwayIsWaitedForAndARefusalIsTold() {
-        assertThat(detach(new KubernetesTrouble("does not answer", false))).isInstanceOf(Outcome.Waiting.class);
-        assertThat(detach(new KubernetesTrouble("does not allow", true))).isInstanceOf(Outcome.Blocked.class);
+        assertThat(detach(new KubernetesException("does not answer", false))).isInstanceOf(Outcome.Waiting.class);
+        assertThat(detach(new KubernetesException("does not allow", true))).isInstanceOf(Outcome.Blocked.class);
     }
 
-    private Outcome detach(KubernetesTrouble trouble) {
+    private Outcome detach(KubernetesException trouble) {
         return new DetachClusterHandler((KubernetesAccess access) -> fail(trouble))
                 .advance(new DetachCluster(ORDERS), context);
     }
 
-    private static KubernetesApi fail(KubernetesTrouble trouble) {
+    private static KubernetesApi fail(KubernetesException trouble) {
         throw trouble;
     }
 
@@ -217,7 +217,7 @@ class ClusterStepsTest {
         return sides.fresh
                 .find(ResourceKind.SECRET, ORDERS, secret)
                 .orElseThrow()
-                .at("data")
+                .childAt("data")
                 .tree();
     }
 

@@ -67,7 +67,7 @@ class KubernetesDiscoveryTest {
                 .readValues(Path.of("inventory", "samples", sample).toFile())) {
             while (documents.hasNext()) {
                 Resource document = new Resource(documents.next());
-                List<Resource> items = document.list("items");
+                List<Resource> items = document.listAt("items");
                 (items.isEmpty() ? List.of(document) : items).forEach(item -> sides.fresh.put(item.tree()));
             }
         }

@@ -26,59 +26,59 @@ class OperatorPausesTest {
     private final RunId second = new RunId(new UUID(0, 2));
     private final TestKubernetes kubernetes = TestKubernetes.of("old-side.yaml");
     private final TestPauses ledger = new TestPauses();
-    private final OperatorPauses pauses = new OperatorPauses(ledger);
+    private final OperatorPauseManager pauses = new OperatorPauseManager(ledger);
 
     @Test
     void anOperatorGetsBackTheReplicasThatItHad() {
-        assertThat(pauses.pause(kubernetes, OPERATOR, first, ORDERS).reached()).isFalse();
+        assertThat(pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
         assertThat(replicas()).isZero();
-        assertThat(pauses.pause(kubernetes, OPERATOR, first, ORDERS).reached()).isTrue();
+        assertThat(pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isTrue();
 
-        pauses.resume(kubernetes, OPERATOR, first);
+        pauses.resumeOperator(kubernetes, OPERATOR, first);
 
         assertThat(replicas()).isEqualTo(2);
-        assertThat(ledger.all()).isEmpty();
+        assertThat(ledger.listAllPauses()).isEmpty();
     }
 
     @Test
     void itStaysPausedUntilTheLastRunThatNeedsItHasEnded() {
-        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
-        pauses.pause(kubernetes, OPERATOR, second, CLICKS);
+        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        pauses.pauseOperator(kubernetes, OPERATOR, second, CLICKS);
 
-        assertThat(pauses.resume(kubernetes, OPERATOR, first).words()).contains("stays paused for clicks");
+        assertThat(pauses.resumeOperator(kubernetes, OPERATOR, first).description()).contains("stays paused for clicks");
         assertThat(replicas()).isZero();
 
-        pauses.resume(kubernetes, OPERATOR, second);
+        pauses.resumeOperator(kubernetes, OPERATOR, second);
         assertThat(replicas()).isEqualTo(2);
     }
 
     /** Convoy has died after it had written down what it was going to do, and before or after it did so. */
     @Test
     void whoeverGoesOnAfterACrashRemembersTheReplicas() {
-        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
+        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         scale(2);
 
-        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
+        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         assertThat(replicas()).isZero();
 
-        pauses.resume(kubernetes, OPERATOR, first);
-        pauses.resume(kubernetes, OPERATOR, first);
+        pauses.resumeOperator(kubernetes, OPERATOR, first);
+        pauses.resumeOperator(kubernetes, OPERATOR, first);
         assertThat(replicas()).isEqualTo(2);
     }
 
     @Test
     void whoeverScalesItUpMeanwhileIsOverruledAndToldOf() {
-        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
-        OperatorPause pause = ledger.all().get(0);
-        assertThat(pauses.hold(kubernetes, pause)).isEmpty();
+        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        OperatorPause pause = ledger.listAllPauses().get(0);
+        assertThat(pauses.enforcePause(kubernetes, pause)).isEmpty();
 
         scale(1);
-        assertThat(pauses.hold(kubernetes, pause))
+        assertThat(pauses.enforcePause(kubernetes, pause))
                 .hasValueSatisfying(words -> assertThat(words).contains("scaled to 1 replica"));
         assertThat(replicas()).isZero();
 
-        pauses.resume(kubernetes, OPERATOR, first);
-        assertThat(pauses.hold(kubernetes, pause))
+        pauses.resumeOperator(kubernetes, OPERATOR, first);
+        assertThat(pauses.enforcePause(kubernetes, pause))
                 .as("nobody needs it any more")
                 .isEmpty();
         assertThat(replicas()).isEqualTo(2);
@@ -87,7 +87,7 @@ class OperatorPausesTest {
     @Test
     void theLeaseKeepsAnOperatorPausedForAnIdleRunAndRestoresItAfterTheRunHasEnded() {
         OperatorPauseLeases leases = new OperatorPauseLeases(ledger, pauses, access -> kubernetes);
-        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
+        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         scale(1);
 
         reconcile(leases, new RunState.Running(0).paused("lunch"));
@@ -95,7 +95,7 @@ class OperatorPausesTest {
 
         reconcile(leases, new RunState.Abandoned("given up"));
         assertThat(replicas()).isEqualTo(2);
-        assertThat(ledger.all()).isEmpty();
+        assertThat(ledger.listAllPauses()).isEmpty();
     }
 
     private static void reconcile(OperatorPauseLeases leases, RunState state) {
@@ -118,16 +118,16 @@ class OperatorPausesTest {
                 OPERATOR.namespace(),
                 OPERATOR.deployment(),
                 Map.of("status", Map.of("replicas", 1)));
-        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
+        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
 
-        assertThat(pauses.pause(kubernetes, OPERATOR, first, ORDERS).reached()).isFalse();
+        assertThat(pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
     }
 
     private int replicas() {
         return kubernetes
                 .find(ResourceKind.DEPLOYMENT, OPERATOR.namespace(), OPERATOR.deployment())
                 .orElseThrow()
-                .number("spec", "replicas")
+                .intAt("spec", "replicas")
                 .orElse(-1);
     }
 }

@@ -30,7 +30,7 @@ class OperatorProbeTest {
                     RunRig.step("resume", RESUME, Undo.none("They run."))));
 
     private final TestSides sides = new TestSides();
-    private final OperatorProbe probe = new OperatorProbe(sides);
+    private final PausedOperatorProbe probe = new PausedOperatorProbe(sides);
 
     /** The operator of the old side has two replicas there. */
     @Test

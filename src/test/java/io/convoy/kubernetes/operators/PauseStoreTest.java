@@ -31,20 +31,20 @@ class PauseStoreTest {
 
     @Test
     void whatIsKeptIsThereUntilItIsForgotten() {
-        store.keep(PAUSE);
-        store.keep(PAUSE);
-        assertThat(store.of(PAUSE.deployment())).containsExactly(PAUSE);
-        assertThat(store.all()).contains(PAUSE);
+        store.save(PAUSE);
+        store.save(PAUSE);
+        assertThat(store.findPauses(PAUSE.deploymentUid())).containsExactly(PAUSE);
+        assertThat(store.listAllPauses()).contains(PAUSE);
 
-        store.forget(PAUSE.run(), PAUSE.deployment());
-        store.forget(PAUSE.run(), PAUSE.deployment());
-        assertThat(store.all()).doesNotContain(PAUSE);
+        store.deletePause(PAUSE.run(), PAUSE.deploymentUid());
+        store.deletePause(PAUSE.run(), PAUSE.deploymentUid());
+        assertThat(store.listAllPauses()).doesNotContain(PAUSE);
     }
 
     @Test
     void onlyOneAtATimeScalesAnOperator() {
-        assertThat(store.alone(
-                        "operator", () -> CompletableFuture.supplyAsync(() -> store.alone("operator", () -> "two"))
+        assertThat(store.tryWithLock(
+                        "operator", () -> CompletableFuture.supplyAsync(() -> store.tryWithLock("operator", () -> "two"))
                                 .get()))
                 .hasValue(java.util.Optional.empty());
     }

@@ -12,31 +12,31 @@ public final class TestPauses implements PauseLedger {
     private final List<OperatorPause> pauses = new ArrayList<>();
 
     @Override
-    public List<OperatorPause> of(String deployment) {
+    public List<OperatorPause> findPauses(String deployment) {
         return pauses.stream()
-                .filter(pause -> pause.deployment().equals(deployment))
+                .filter(pause -> pause.deploymentUid().equals(deployment))
                 .toList();
     }
 
     @Override
-    public List<OperatorPause> all() {
+    public List<OperatorPause> listAllPauses() {
         return List.copyOf(pauses);
     }
 
     @Override
-    public void keep(OperatorPause pause) {
-        if (of(pause.deployment()).stream().noneMatch(held -> held.run().equals(pause.run()))) {
+    public void save(OperatorPause pause) {
+        if (findPauses(pause.deploymentUid()).stream().noneMatch(held -> held.run().equals(pause.run()))) {
             pauses.add(pause);
         }
     }
 
     @Override
-    public void forget(RunId run, String deployment) {
-        pauses.removeIf(pause -> pause.run().equals(run) && pause.deployment().equals(deployment));
+    public void deletePause(RunId run, String deployment) {
+        pauses.removeIf(pause -> pause.run().equals(run) && pause.deploymentUid().equals(deployment));
     }
 
     @Override
-    public <T> Optional<T> alone(String deployment, Callable<T> work) {
+    public <T> Optional<T> tryWithLock(String deployment, Callable<T> work) {
         try {
             return Optional.of(work.call());
         } catch (Exception e) {

@@ -102,17 +102,17 @@ class K8ssandraPlanTest {
                 .orElseThrow();
         Resource manifest = new Resource(apply.manifest());
 
-        assertThat(manifest.texts("spec", "externalDatacenters")).containsExactly("dc_old");
-        assertThat(manifest.texts("spec", "cassandra", "additionalSeeds"))
+        assertThat(manifest.textsAt("spec", "externalDatacenters")).containsExactly("dc_old");
+        assertThat(manifest.textsAt("spec", "cassandra", "additionalSeeds"))
                 .containsExactly("127.1.1.1", "127.1.1.2", "127.1.1.3");
-        assertThat(manifest.text("spec", "cassandra", "config", "cassandraYaml", "num_tokens"))
+        assertThat(manifest.textAt("spec", "cassandra", "config", "cassandraYaml", "num_tokens"))
                 .contains("16");
-        assertThat(manifest.at("spec", "cassandra").list("datacenters"))
+        assertThat(manifest.childAt("spec", "cassandra").listAt("datacenters"))
                 .singleElement()
                 .satisfies(datacenter -> {
                     assertThat(datacenter.name()).isEqualTo("dc-new");
-                    assertThat(datacenter.text("datacenterName")).contains("dc_new");
-                    assertThat(datacenter.number("size")).hasValue(3);
+                    assertThat(datacenter.textAt("datacenterName")).contains("dc_new");
+                    assertThat(datacenter.intAt("size")).hasValue(3);
                 });
         assertThat(apply.changes()).anyMatch(change -> change.startsWith("externalDatacenters:"));
     }

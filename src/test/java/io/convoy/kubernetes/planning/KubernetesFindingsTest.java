@@ -51,15 +51,15 @@ class KubernetesFindingsTest {
     @Test
     void nodesOfAStandardRebuildKeepTheirOptionsAndCanResumeIt() {
         old(Map.of("cassandra", Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", List.of("-Da=b"))))));
-        KubernetesMove move = new KubernetesMove(
-                TestSides.orders("rebuild: standard,"), move(Resource.EMPTY).view(), Resource.EMPTY);
+        KubernetesMigration move = new KubernetesMigration(
+                TestSides.orders("rebuild: standard,"), move(Resource.EMPTY).snapshot(), Resource.EMPTY);
 
         Resource datacenter = move.manifest()
                 .orElseThrow()
-                .list("spec", "cassandra", "datacenters")
+                .listAt("spec", "cassandra", "datacenters")
                 .get(0);
 
-        assertThat(datacenter.texts("config", "jvmOptions", "additionalOptions"))
+        assertThat(datacenter.textsAt("config", "jvmOptions", "additionalOptions"))
                 .containsExactly("-Da=b", "-Dcassandra.reset_bootstrap_progress=false");
         assertThat(KubernetesFindings.of(move))
                 .anyMatch(finding -> finding.message().contains("can miss rows"));
@@ -144,10 +144,10 @@ class KubernetesFindingsTest {
                                 "storageConfig",
                                 Map.of("cassandraDataVolumeClaimSpec", Map.of("storageClassName", "premium"))))));
 
-        KubernetesMove move = move(template);
+        KubernetesMigration move = move(template);
 
-        assertThat(KubernetesFindings.blockers(KubernetesFindings.of(move))).isEmpty();
-        assertThat(move.changes())
+        assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(move))).isEmpty();
+        assertThat(move.manifestChanges())
                 .contains("cassandra.storageConfig.cassandraDataVolumeClaimSpec.storageClassName: gp3 → premium")
                 .anyMatch(change -> change.startsWith("reaper.autoScheduling"));
     }
@@ -247,8 +247,8 @@ class KubernetesFindingsTest {
         return KubernetesFindings.of(move(Resource.EMPTY));
     }
 
-    private KubernetesMove move(Resource template) {
-        return new KubernetesMove(
-                TestSides.orders(), Optional.of(new KubernetesSurvey(sides).look(TestSides.orders())), template);
+    private KubernetesMigration move(Resource template) {
+        return new KubernetesMigration(
+                TestSides.orders(), Optional.of(new KubernetesStateReader(sides).readSnapshot(TestSides.orders())), template);
     }
 }

@@ -16,15 +16,15 @@ import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kubernetes.client.KubernetesApi;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.KubernetesTrouble;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesException;
 import io.convoy.kubernetes.client.LiveSides;
-import io.convoy.kubernetes.client.PatientLook;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.SecretScenarios;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
-import io.convoy.kubernetes.operators.OperatorPauses;
+import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.kubernetes.operators.TestPauses;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.ResourceKind;
@@ -71,7 +71,7 @@ class RealKubernetesIT {
     private static final Operator OPERATOR = new Operator("k8ssandra-operator", "k8ssandra-operator");
 
     private static KubernetesLab lab;
-    private static KubernetesClusters clusters;
+    private static KubernetesClients clusters;
     private static Cluster orders;
 
     @BeforeAll
@@ -137,18 +137,18 @@ class RealKubernetesIT {
 
     @Test
     void bothSidesAreReadAndTheNewClusterIsAcceptedByItsDefinition() {
-        KubernetesView view = new KubernetesSurvey(clusters).look(orders);
-        KubernetesMove move = new KubernetesMove(orders, Optional.of(view), Resource.EMPTY);
+        KubernetesSnapshot view = new KubernetesStateReader(clusters).readSnapshot(orders);
+        KubernetesMigration move = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
 
         assertThat(KubernetesFindings.of(move)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
-        Sides.Side fresh = Sides.of(orders, clusters).fresh();
+        KubernetesSides.KubernetesSide fresh = KubernetesSides.of(orders, clusters).target();
         Resource manifest = move.manifest().orElseThrow();
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
 
-        K8ssandraCluster there = fresh.cluster().orElseThrow();
-        assertThat(there.resource().texts("spec", "externalDatacenters")).containsExactly("dc_old");
-        assertThat(there.datacenter("dc_new"))
+        K8ssandraCluster there = fresh.findCluster().orElseThrow();
+        assertThat(there.resource().textsAt("spec", "externalDatacenters")).containsExactly("dc_old");
+        assertThat(there.findDatacenter("dc_new"))
                 .hasValueSatisfying(added -> assertThat(added.size()).isEqualTo(3));
 
         Map<String, Object> nothing = new HashMap<>();
@@ -159,10 +159,10 @@ class RealKubernetesIT {
                         "orders",
                         "orders",
                         Map.of("spec", nothing));
-        assertThat(fresh.cluster().orElseThrow().resource().texts("spec", "externalDatacenters"))
+        assertThat(fresh.findCluster().orElseThrow().resource().textsAt("spec", "externalDatacenters"))
                 .isEmpty();
         fresh.api().delete(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders");
-        assertThat(fresh.cluster()).isEmpty();
+        assertThat(fresh.findCluster()).isEmpty();
     }
 
     @Test
@@ -177,13 +177,13 @@ class RealKubernetesIT {
                 "spec",
                 Map.of("cassandra", Map.of("datacenters", "none"))));
 
-        assertThatExceptionOfType(KubernetesTrouble.class)
-                .isThrownBy(() -> Sides.of(orders, clusters)
-                        .fresh()
+        assertThatExceptionOfType(KubernetesException.class)
+                .isThrownBy(() -> KubernetesSides.of(orders, clusters)
+                        .target()
                         .api()
                         .apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, wrong))
                 .withMessageContaining("spec.cassandra.datacenters")
-                .matches(KubernetesTrouble::isRefusal);
+                .matches(KubernetesException::isPermanent);
     }
 
     @Test
@@ -197,20 +197,20 @@ class RealKubernetesIT {
 
     @Test
     void anOperatorIsScaledToZeroAndBack() {
-        KubernetesApi old = Sides.of(orders, clusters).old().api();
-        OperatorPauses pauses = new OperatorPauses(new TestPauses());
+        KubernetesApi old = KubernetesSides.of(orders, clusters).source().api();
+        OperatorPauseManager pauses = new OperatorPauseManager(new TestPauses());
         RunId run = new RunId(new UUID(1, 2));
 
-        pauses.pause(old, OPERATOR, run, orders.name());
-        assertThat(pauses.pause(old, OPERATOR, run, orders.name()).reached()).isTrue();
+        pauses.pauseOperator(old, OPERATOR, run, orders.name());
+        assertThat(pauses.pauseOperator(old, OPERATOR, run, orders.name()).isComplete()).isTrue();
 
-        assertThat(pauses.resume(old, OPERATOR, run).words()).contains("has 2 replicas again");
+        assertThat(pauses.resumeOperator(old, OPERATOR, run).description()).contains("has 2 replicas again");
     }
 
     @Test
     void aStepWaitsForAnApiServerThatIsAwayAndGoesOnWhenItIsBack() {
-        Supplier<Outcome> step = () -> PatientLook.patiently(() -> Outcome.done(
-                Sides.of(orders, clusters).old().cluster().orElseThrow().name()));
+        Supplier<Outcome> step = () -> ApiErrorPolicy.runPoll(() -> Outcome.done(
+                KubernetesSides.of(orders, clusters).source().findCluster().orElseThrow().name()));
 
         lab.oldCluster().stop();
         Outcome meanwhile = step.get();
@@ -241,14 +241,14 @@ class RealKubernetesIT {
         String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: orders}, spec: {nodeName: lab,"
                 + " containers: [{name: a, image: a}]}, status: {podIP: 127.0.0.1}}";
         apply(lab.newCluster().api(), new YAMLMapper().readValue(pod, ObjectNode.class));
-        KubernetesApi api = Sides.of(orders, clusters).fresh().api();
+        KubernetesApi api = KubernetesSides.of(orders, clusters).target().api();
         byte[] bytes = new byte[20_000];
         new Random(1).nextBytes(bytes);
 
         try (TestKubelet kubelet = new TestKubelet(lab.newCluster());
                 ServerSocket jmx = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             jmx.setSoTimeout(60_000);
-            Socket near = api.forward("orders", "a", jmx.getLocalPort());
+            Socket near = api.openPortForward("orders", "a", jmx.getLocalPort());
             try (Socket far = jmx.accept()) {
                 far.setSoTimeout(60_000);
                 near.setSoTimeout(60_000);
@@ -265,7 +265,7 @@ class RealKubernetesIT {
     private static Outcome askWithTokenFor(Duration life, String kubeconfig) throws IOException {
         String token = lab.oldCluster().tokenOf("orders", "mover", life);
         Files.writeString(lab.kubeconfig(), kubeconfig.replaceFirst("token: \"[^\"]*", "token: \"" + token));
-        return PatientLook.patiently(
-                () -> Outcome.done(Sides.of(orders, clusters).old().api().version()));
+        return ApiErrorPolicy.runPoll(
+                () -> Outcome.done(KubernetesSides.of(orders, clusters).source().api().version()));
     }
 }

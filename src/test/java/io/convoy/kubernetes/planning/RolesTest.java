@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.convoy.kubernetes.client.Permission;
+import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.client.TestSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -29,12 +29,12 @@ class RolesTest {
         sides.old.allow(permission -> allow(old, permission));
         sides.fresh.allow(permission -> allow(fresh, permission));
 
-        KubernetesView view = new KubernetesSurvey(sides).look(TestSides.orders());
+        KubernetesSnapshot view = new KubernetesStateReader(sides).readSnapshot(TestSides.orders());
 
-        assertThat(view.old().missing()).isEmpty();
-        assertThat(view.fresh().missing()).isEmpty();
-        assertThat(view.old().operators()).hasSize(2);
-        assertThat(view.fresh().operators()).hasSize(2);
+        assertThat(view.source().missingPermissions()).isEmpty();
+        assertThat(view.target().missingPermissions()).isEmpty();
+        assertThat(view.source().operators()).hasSize(2);
+        assertThat(view.target().operators()).hasSize(2);
         assertThat(view.datacenters()).hasSize(1);
         assertThat(view.storageClasses()).containsExactly("gp3");
     }
@@ -43,8 +43,8 @@ class RolesTest {
     void theyAlsoAllowWhatOnlySomePlansNeed() throws IOException {
         List<Resource> fresh = roles("new.yaml");
 
-        assertThat(NeededPermissions.rebuild("orders")).allMatch(permission -> allow(fresh, permission));
-        assertThat(NeededPermissions.backup("orders")).allMatch(permission -> allow(fresh, permission));
+        assertThat(RequiredKubernetesPermissions.forRebuild("orders")).allMatch(permission -> allow(fresh, permission));
+        assertThat(RequiredKubernetesPermissions.forBackup("orders")).allMatch(permission -> allow(fresh, permission));
     }
 
     @Test
@@ -52,7 +52,7 @@ class RolesTest {
         TestSides sides = new TestSides();
         sides.fresh.allow(permission -> permission.kind() != ResourceKind.CASSANDRA_TASK);
 
-        assertThat(new KubernetesSurvey(sides).look(TestSides.orders()).fresh().missing())
+        assertThat(new KubernetesStateReader(sides).readSnapshot(TestSides.orders()).target().missingPermissions())
                 .isEmpty();
     }
 
@@ -66,22 +66,22 @@ class RolesTest {
         return roles;
     }
 
-    private static boolean allow(List<Resource> documents, Permission permission) {
+    private static boolean allow(List<Resource> documents, RbacPermission permission) {
         return documents.stream()
-                .filter(binding -> binding.text("kind").orElse("").equals("ClusterRoleBinding")
-                        || (binding.text("kind").orElse("").equals("RoleBinding")
+                .filter(binding -> binding.textAt("kind").orElse("").equals("ClusterRoleBinding")
+                        || (binding.textAt("kind").orElse("").equals("RoleBinding")
                                 && binding.namespace().equals(permission.namespace())))
-                .flatMap(binding -> role(documents, binding).list("rules").stream())
-                .anyMatch(rule -> rule.texts("apiGroups")
+                .flatMap(binding -> role(documents, binding).listAt("rules").stream())
+                .anyMatch(rule -> rule.textsAt("apiGroups")
                                 .contains(permission.kind().group())
-                        && rule.texts("resources").contains(permission.kind().plural())
-                        && rule.texts("verbs").contains(permission.verb()));
+                        && rule.textsAt("resources").contains(permission.kind().plural())
+                        && rule.textsAt("verbs").contains(permission.verb()));
     }
 
     private static Resource role(List<Resource> documents, Resource binding) {
         return documents.stream()
-                .filter(role -> role.text("kind").equals(binding.text("roleRef", "kind")))
-                .filter(role -> role.text("metadata", "name").equals(binding.text("roleRef", "name")))
+                .filter(role -> role.textAt("kind").equals(binding.textAt("roleRef", "kind")))
+                .filter(role -> role.textAt("metadata", "name").equals(binding.textAt("roleRef", "name")))
                 .findFirst()
                 .orElseThrow();
     }

@@ -16,8 +16,8 @@ public final class TestK8ssandraPlans {
 
     public static ChangePlan plan(Topology ring) {
         Cluster orders = TestSides.orders();
-        KubernetesView view = new KubernetesSurvey(new TestSides()).look(orders);
-        KubernetesMove move = new KubernetesMove(orders, Optional.of(view), Resource.EMPTY);
+        KubernetesSnapshot view = new KubernetesStateReader(new TestSides()).readSnapshot(orders);
+        KubernetesMigration move = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
                 .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(move));
     }

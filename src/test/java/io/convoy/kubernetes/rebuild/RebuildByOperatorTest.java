@@ -34,10 +34,10 @@ class RebuildByOperatorTest {
     void theOrderNamesTheResourceAndTheReplicationNamesTheDatacenter() {
         look();
 
-        assertThat(cluster().annotation("k8ssandra.io/rebuild-dc")).contains("dc-new");
-        assertThat(cluster().annotation("k8ssandra.io/dc-replication"))
+        assertThat(cluster().findAnnotation("k8ssandra.io/rebuild-dc")).contains("dc-new");
+        assertThat(cluster().findAnnotation("k8ssandra.io/dc-replication"))
                 .contains("{\"dc_new\":{\"other\":0,\"shop\":2}}");
-        assertThat(cluster().text("spec", "cassandra", "rebuild", "sourceDc")).contains("dc_first");
+        assertThat(cluster().textAt("spec", "cassandra", "rebuild", "sourceDc")).contains("dc_first");
     }
 
     @Test
@@ -62,7 +62,7 @@ class RebuildByOperatorTest {
         ended("dc_first", Map.of("succeeded", 2));
 
         assertThat(look()).isInstanceOf(Outcome.Done.class);
-        assertThat(cluster().at("metadata", "annotations").tree()).isEmpty();
+        assertThat(cluster().childAt("metadata", "annotations").tree()).isEmpty();
     }
 
     @Test

@@ -40,7 +40,7 @@ class RebuildPodsTest {
 
     private final TestSides sides = new TestSides();
     private final StepContext context = TestSides.context();
-    private final StepMemory<RebuildPodsHandler.Jobs> memory = new StepMemory<>(Optional.empty());
+    private final StepMemory<RebuildPodsHandler.PodJobs> memory = new StepMemory<>(Optional.empty());
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile String job = "{\"status\": \"WAITING\"}";
     private HttpsServer server;

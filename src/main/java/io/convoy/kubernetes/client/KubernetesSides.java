@@ -15,22 +15,22 @@ import java.util.List;
 import java.util.Optional;
 
 /** The old and the new Kubernetes cluster of a K8ssandra migration. */
-public record Sides(Side old, Side fresh) {
+public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
 
     /**
      * One of the two Kubernetes clusters.
      *
      * @param location the context, namespace and name under which the K8ssandraCluster exists or will be created
      */
-    public record Side(KubernetesAccess at, KubernetesApi api) {
+    public record KubernetesSide(KubernetesAccess location, KubernetesApi api) {
 
         /** Finds a resource in the namespace of the K8ssandraCluster. */
         public Optional<Resource> find(ResourceKind kind, String name) {
-            return api.find(kind, at.namespace(), name);
+            return api.find(kind, location.namespace(), name);
         }
 
-        public Optional<K8ssandraCluster> cluster() {
-            return find(ResourceKind.K8SSANDRA_CLUSTER, at.cluster()).map(K8ssandraCluster::new);
+        public Optional<K8ssandraCluster> findCluster() {
+            return find(ResourceKind.K8SSANDRA_CLUSTER, location.cluster()).map(K8ssandraCluster::new);
         }
 
         /**
@@ -38,8 +38,8 @@ public record Sides(Side old, Side fresh) {
          *
          * @throws KubernetesException if it does not exist
          */
-        public K8ssandraCluster existing() {
-            return cluster().orElseThrow(() -> new KubernetesTrouble("There is no K8ssandraCluster " + at, true));
+        public K8ssandraCluster requireCluster() {
+            return findCluster().orElseThrow(() -> new KubernetesException("There is no K8ssandraCluster " + location, true));
         }
 
         /**
@@ -47,40 +47,40 @@ public record Sides(Side old, Side fresh) {
          *
          * @throws KubernetesException if it does not exist
          */
-        public K8ssandraDatacenter datacenter(String name) {
-            return existing()
-                    .datacenter(name)
+        public K8ssandraDatacenter requireDatacenter(String name) {
+            return requireCluster()
+                    .findDatacenter(name)
                     .orElseThrow(() ->
-                            new KubernetesTrouble("The K8ssandraCluster " + at + " has no datacenter " + name, true));
+                            new KubernetesException("The K8ssandraCluster " + location + " has no datacenter " + name, true));
         }
 
         /** Lists the datacenter's pods that currently have an address. */
-        public List<PodNode> pods(K8ssandraDatacenter datacenter) {
+        public List<PodNode> listPods(K8ssandraDatacenter datacenter) {
             return api.find(ResourceKind.CASSANDRA_DATACENTER, datacenter.namespace(), datacenter.resourceName())
-                    .map(found -> new CassandraDatacenter(found).nodes())
+                    .map(resource -> new CassandraDatacenter(resource).nodes())
                     .orElse(List.of());
         }
 
         public List<Resource> list(ResourceKind kind) {
-            return api.list(kind, at.namespace());
+            return api.list(kind, location.namespace());
         }
     }
 
     /** Opens both sides from the inventory. Rejects a cluster that lacks Kubernetes access settings for either side. */
-    public static Sides of(Cluster cluster, KubernetesClusters clusters) {
-        KubernetesAccess old = required(cluster, cluster.access(), "/access/kubernetes");
-        KubernetesAccess fresh =
-                required(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
-        return new Sides(new Side(old, clusters.to(old)), new Side(fresh, clusters.to(fresh)));
+    public static KubernetesSides of(Cluster cluster, KubernetesClients kubernetesClients) {
+        KubernetesAccess sourceAccess = requireKubernetesAccess(cluster, cluster.access(), "/access/kubernetes");
+        KubernetesAccess targetAccess =
+                requireKubernetesAccess(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
+        return new KubernetesSides(new KubernetesSide(sourceAccess, kubernetesClients.getApi(sourceAccess)), new KubernetesSide(targetAccess, kubernetesClients.getApi(targetAccess)));
     }
 
     /** Rejects a cluster whose inventory entry lacks Kubernetes access settings for the source or the target. */
-    public static void require(Cluster cluster) {
-        required(cluster, cluster.access(), "/access/kubernetes");
-        required(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
+    public static void requireAccessSettings(Cluster cluster) {
+        requireKubernetesAccess(cluster, cluster.access(), "/access/kubernetes");
+        requireKubernetesAccess(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
     }
 
-    private static KubernetesAccess required(Cluster cluster, Optional<Access> access, String pointer) {
+    private static KubernetesAccess requireKubernetesAccess(Cluster cluster, Optional<Access> access, String pointer) {
         return access.flatMap(Access::kubernetes)
                 .orElseThrow(() -> Refusal.invalid(
                         "The inventory does not say where the K8ssandraCluster of cluster " + cluster.name()

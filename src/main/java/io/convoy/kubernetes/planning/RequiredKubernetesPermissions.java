@@ -6,7 +6,7 @@ import static io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER;
 import static io.convoy.kubernetes.model.ResourceKind.SECRET;
 import static io.convoy.kubernetes.model.ResourceKind.VOLUME_CLAIM;
 
-import io.convoy.kubernetes.client.Permission;
+import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.ResourceKind;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * Lists the RBAC permissions that a plan needs on the source and target Kubernetes clusters. The roles in {@code
  * k8s/rbac} grant exactly these.
  */
-final class NeededPermissions {
+final class RequiredKubernetesPermissions {
 
-    private NeededPermissions() {}
+    private RequiredKubernetesPermissions() {}
 
-    static List<Permission> old(String namespace) {
+    static List<RbacPermission> forSource(String namespace) {
         return Stream.of(
                         of(K8SSANDRA_CLUSTER, namespace, "get", "delete"),
                         of(CASSANDRA_DATACENTER, namespace, "get", "patch"),
@@ -29,7 +29,7 @@ final class NeededPermissions {
                 .toList();
     }
 
-    static List<Permission> fresh(String namespace) {
+    static List<RbacPermission> forTarget(String namespace) {
         return Stream.of(
                         of(K8SSANDRA_CLUSTER, namespace, "get", "create", "patch", "delete"),
                         of(CASSANDRA_DATACENTER, namespace, "get", "list"),
@@ -39,12 +39,12 @@ final class NeededPermissions {
     }
 
     /** Returns the additional permissions on the target if its operator may be asked to rebuild a datacenter. */
-    static List<Permission> rebuild(String namespace) {
+    static List<RbacPermission> forRebuild(String namespace) {
         return of(ResourceKind.CASSANDRA_TASK, namespace, "get", "delete").toList();
     }
 
     /** Returns the additional permissions on the target if the cluster may use Medusa. */
-    static List<Permission> backup(String namespace) {
+    static List<RbacPermission> forBackup(String namespace) {
         return Stream.concat(
                         of(ResourceKind.MEDUSA_BACKUP_JOB, namespace, "get", "create", "patch"),
                         of(ResourceKind.MEDUSA_BACKUP, namespace, "get"))
@@ -52,11 +52,11 @@ final class NeededPermissions {
     }
 
     /** Returns the permissions for pausing the operators that run in the given namespace. */
-    static List<Permission> operators(String namespace) {
+    static List<RbacPermission> forOperators(String namespace) {
         return of(DEPLOYMENT, namespace, "get", "patch").toList();
     }
 
-    private static Stream<Permission> of(ResourceKind kind, String namespace, String... verbs) {
-        return Stream.of(verbs).map(verb -> new Permission(verb, kind, namespace));
+    private static Stream<RbacPermission> of(ResourceKind kind, String namespace, String... verbs) {
+        return Stream.of(verbs).map(verb -> new RbacPermission(verb, kind, namespace));
     }
 }

@@ -3,12 +3,12 @@ package io.convoy.kubernetes.client;
 import io.convoy.inventory.model.KubernetesAccess;
 
 /** Provides API clients for the Kubernetes clusters that the inventory names. */
-public interface KubernetesClusters {
+public interface KubernetesClients {
 
     /**
      * Returns the client for these access settings.
      *
      * @throws KubernetesException if the kubeconfig cannot be used
      */
-    KubernetesApi to(KubernetesAccess access);
+    KubernetesApi getApi(KubernetesAccess access);
 }

@@ -25,17 +25,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Implements {@link KubernetesApi} with the fabric8 client. */
-final class LiveKubernetes implements KubernetesApi, AutoCloseable {
+final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
+    private static final TypeReference<Map<String, Object>> TREE_TYPE = new TypeReference<>() {};
 
     /** The name under which the API server tracks the fields that Convoy owns. */
     private static final String FIELD_MANAGER = "convoy";
 
     private static final int NOT_FOUND = 404;
 
-    private final String called;
+    private final String displayName;
     private final KubernetesClient client;
 
     /**
@@ -43,36 +43,36 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
      *
      * @param displayName the cluster's name in error messages
      */
-    LiveKubernetes(String called, KubernetesClient client) {
-        this.called = called;
+    Fabric8KubernetesApi(String displayName, KubernetesClient client) {
+        this.displayName = displayName;
         this.client = client;
     }
 
     @Override
     public String version() {
-        return asked("its version", () -> client.getKubernetesVersion().getGitVersion());
+        return execute("its version", () -> client.getKubernetesVersion().getGitVersion());
     }
 
     @Override
     public Optional<Resource> find(ResourceKind kind, String namespace, String name) {
-        return asked(kind.word() + " " + namespace + "/" + name, () -> Optional.ofNullable(
-                        in(kind, namespace).withName(name).get())
-                .map(LiveKubernetes::resource));
+        return execute(kind.kindName() + " " + namespace + "/" + name, () -> Optional.ofNullable(
+                        resourcesIn(kind, namespace).withName(name).get())
+                .map(Fabric8KubernetesApi::toResource));
     }
 
     @Override
-    public boolean knows(ResourceKind kind) {
-        return asked("its API", () -> client.supports(kind.apiVersion(), kind.word()));
+    public boolean supportsKind(ResourceKind kind) {
+        return execute("its API", () -> client.supports(kind.apiVersion(), kind.kindName()));
     }
 
     @Override
     public List<Resource> list(ResourceKind kind, String namespace, Map<String, String> labels) {
-        return asked(kind.plural() + " of " + (namespace.isEmpty() ? "all namespaces" : namespace), () -> {
-            GenericKubernetesResourceList found = namespace.isEmpty() && kind.isNamespaced()
-                    ? of(kind).inAnyNamespace().withLabels(labels).list()
-                    : in(kind, namespace).withLabels(labels).list();
-            return found.getItems().stream()
-                    .map(LiveKubernetes::resource)
+        return execute(kind.plural() + " of " + (namespace.isEmpty() ? "all namespaces" : namespace), () -> {
+            GenericKubernetesResourceList resourceList = namespace.isEmpty() && kind.isNamespaced()
+                    ? resourcesOf(kind).inAnyNamespace().withLabels(labels).list()
+                    : resourcesIn(kind, namespace).withLabels(labels).list();
+            return resourceList.getItems().stream()
+                    .map(Fabric8KubernetesApi::toResource)
                     .sorted(Comparator.comparing(Resource::namespace).thenComparing(Resource::name))
                     .toList();
         });
@@ -81,7 +81,7 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
     @Override
     public void apply(ResourceKind kind, Resource manifest) {
         GenericKubernetesResource item = JSON.convertValue(manifest.tree(), GenericKubernetesResource.class);
-        asked(kind.word() + " " + manifest.namespace() + "/" + manifest.name(), () -> in(kind, manifest.namespace())
+        execute(kind.kindName() + " " + manifest.namespace() + "/" + manifest.name(), () -> resourcesIn(kind, manifest.namespace())
                 .resource(item)
                 .fieldManager(FIELD_MANAGER)
                 .forceConflicts()
@@ -90,42 +90,42 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
 
     @Override
     public void patch(ResourceKind kind, String namespace, String name, Map<String, ?> patch) {
-        asked(kind.word() + " " + namespace + "/" + name, () -> in(kind, namespace)
+        execute(kind.kindName() + " " + namespace + "/" + name, () -> resourcesIn(kind, namespace)
                 .withName(name)
                 .patch(
                         new PatchContext.Builder()
                                 .withPatchType(PatchType.JSON_MERGE)
                                 .withFieldManager(FIELD_MANAGER)
                                 .build(),
-                        written(patch)));
+                        toJson(patch)));
     }
 
     @Override
     public void delete(ResourceKind kind, String namespace, String name) {
-        asked(kind.word() + " " + namespace + "/" + name, () -> in(kind, namespace)
+        execute(kind.kindName() + " " + namespace + "/" + name, () -> resourcesIn(kind, namespace)
                 .withName(name)
                 .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                 .delete());
     }
 
     @Override
-    public Socket forward(String namespace, String pod, int port) {
+    public Socket openPortForward(String namespace, String pod, int port) {
         // Check the permission first, because a forbidden port forward just closes without an error.
-        Permission needed = new Permission("get", ResourceKind.PORT_FORWARD, namespace);
-        if (!may(needed)) {
-            throw new KubernetesTrouble(
-                    "Kubernetes (" + called + ") does not allow Convoy to " + needed + ": see k8s/rbac", true);
+        RbacPermission requiredPermission = new RbacPermission("get", ResourceKind.PORT_FORWARD, namespace);
+        if (!isAllowed(requiredPermission)) {
+            throw new KubernetesException(
+                    "Kubernetes (" + displayName + ") does not allow Convoy to " + requiredPermission + ": see k8s/rbac", true);
         }
-        return asked(
+        return execute(
                 "pod " + pod,
-                () -> ForwardedSocket.open(end ->
-                        client.pods().inNamespace(namespace).withName(pod).portForward(port, end, end)));
+                () -> ForwardedSocket.open(peer ->
+                        client.pods().inNamespace(namespace).withName(pod).portForward(port, peer, peer)));
     }
 
     @Override
-    public boolean may(Permission permission) {
+    public boolean isAllowed(RbacPermission permission) {
         String[] resource = permission.kind().plural().split("/", 2);
-        SelfSubjectAccessReview question = new SelfSubjectAccessReviewBuilder()
+        SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
                 .withGroup(permission.kind().group())
@@ -136,12 +136,12 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        return asked(
+        return execute(
                 "permissions",
                 () -> Boolean.TRUE.equals(client.authorization()
                         .v1()
                         .selfSubjectAccessReview()
-                        .create(question)
+                        .create(review)
                         .getStatus()
                         .getAllowed()));
     }
@@ -150,11 +150,11 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
                     GenericKubernetesResource,
                     GenericKubernetesResourceList,
                     io.fabric8.kubernetes.client.dsl.Resource<GenericKubernetesResource>>
-            of(ResourceKind kind) {
+            resourcesOf(ResourceKind kind) {
         return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
                 .withGroup(kind.group())
                 .withVersion(kind.version())
-                .withKind(kind.word())
+                .withKind(kind.kindName())
                 .withPlural(kind.plural())
                 .withNamespaced(kind.isNamespaced())
                 .build());
@@ -164,40 +164,40 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
                     GenericKubernetesResource,
                     GenericKubernetesResourceList,
                     io.fabric8.kubernetes.client.dsl.Resource<GenericKubernetesResource>>
-            in(ResourceKind kind, String namespace) {
-        return kind.isNamespaced() ? of(kind).inNamespace(namespace) : of(kind);
+            resourcesIn(ResourceKind kind, String namespace) {
+        return kind.isNamespaced() ? resourcesOf(kind).inNamespace(namespace) : resourcesOf(kind);
     }
 
-    private <T> T asked(String what, Supplier<T> question) {
+    private <T> T execute(String subject, Supplier<T> request) {
         try {
-            return question.get();
+            return request.get();
         } catch (KubernetesClientException e) {
-            throw trouble(what, e);
+            throw translateException(subject, e);
         }
     }
 
-    private KubernetesTrouble trouble(String what, KubernetesClientException e) {
-        String said = e.getStatus() != null && e.getStatus().getMessage() != null
+    private KubernetesException translateException(String subject, KubernetesClientException e) {
+        String serverMessage = e.getStatus() != null && e.getStatus().getMessage() != null
                 ? e.getStatus().getMessage()
-                : rootCause(e);
+                : rootCauseMessage(e);
         return switch (e.getCode()) {
-            case -1, 0 -> new KubernetesTrouble("Kubernetes (" + called + ") does not answer: " + said, false);
+            case -1, 0 -> new KubernetesException("Kubernetes (" + displayName + ") does not answer: " + serverMessage, false);
             case 401 ->
-                new KubernetesTrouble(
-                        "Kubernetes (" + called + ") does not accept Convoy's login: renew the token of its kubeconfig",
+                new KubernetesException(
+                        "Kubernetes (" + displayName + ") does not accept Convoy's login: renew the token of its kubeconfig",
                         false);
             case 403 ->
-                new KubernetesTrouble(
-                        "Kubernetes (" + called + ") does not allow Convoy to use " + what + ": " + said, true);
+                new KubernetesException(
+                        "Kubernetes (" + displayName + ") does not allow Convoy to use " + subject + ": " + serverMessage, true);
             case NOT_FOUND ->
-                new KubernetesTrouble(
-                        "Kubernetes (" + called + ") does not know " + what
+                new KubernetesException(
+                        "Kubernetes (" + displayName + ") does not know " + subject
                                 + ": install the operators of K8ssandra there, or correct the name",
                         true);
             default ->
-                new KubernetesTrouble(
-                        "Kubernetes (" + called + ") answered " + e.getCode() + " about " + what + ": " + said,
-                        isFinal(e.getCode(), said));
+                new KubernetesException(
+                        "Kubernetes (" + displayName + ") answered " + e.getCode() + " about " + subject + ": " + serverMessage,
+                        isPermanentError(e.getCode(), serverMessage));
         };
     }
 
@@ -205,23 +205,23 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
      * Returns whether a retry would fail again. Applying a manifest that violates its schema returns a 500 that is
      * permanent, and 429 asks for a retry.
      */
-    private static boolean isFinal(int code, String said) {
-        return (code < 500 && code != 429) || said.startsWith("failed to create typed patch object");
+    private static boolean isPermanentError(int code, String serverMessage) {
+        return (code < 500 && code != 429) || serverMessage.startsWith("failed to create typed patch object");
     }
 
-    private static String rootCause(Throwable trouble) {
-        Throwable cause = trouble;
+    private static String rootCauseMessage(Throwable exception) {
+        Throwable cause = exception;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    private static Resource resource(GenericKubernetesResource item) {
-        return new Resource(JSON.convertValue(item, TREE));
+    private static Resource toResource(GenericKubernetesResource item) {
+        return new Resource(JSON.convertValue(item, TREE_TYPE));
     }
 
-    private static String written(Map<String, ?> patch) {
+    private static String toJson(Map<String, ?> patch) {
         try {
             return JSON.writeValueAsString(patch);
         } catch (JsonProcessingException e) {

@@ -2,7 +2,7 @@ package io.convoy.kubernetes.planning;
 
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
-import io.convoy.kubernetes.model.OperatorFound;
+import io.convoy.kubernetes.model.InstalledOperator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * @param datacenters the CassandraDatacenter resources of the source cluster
  * @param storageClasses the names of the target's storage classes
  */
-record KubernetesView(SideView old, SideView fresh, List<CassandraDatacenter> datacenters, Set<String> storageClasses) {
+record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, List<CassandraDatacenter> datacenters, Set<String> storageClasses) {
 
-    KubernetesView {
+    KubernetesSnapshot {
         datacenters = List.copyOf(datacenters);
         storageClasses = Set.copyOf(storageClasses);
     }
@@ -29,26 +29,26 @@ record KubernetesView(SideView old, SideView fresh, List<CassandraDatacenter> da
      * @param otherClusters the other K8ssandraClusters that the same operators manage
      * @param missingPermissions descriptions of the permissions that Convoy lacks
      */
-    record SideView(
+    record SideSnapshot(
             String version,
             Optional<K8ssandraCluster> cluster,
-            List<OperatorFound> operators,
-            List<String> neighbours,
-            List<String> missing) {
+            List<InstalledOperator> operators,
+            List<String> otherClusters,
+            List<String> missingPermissions) {
 
-        SideView {
+        SideSnapshot {
             operators = List.copyOf(operators);
-            neighbours = List.copyOf(neighbours);
-            missing = List.copyOf(missing);
+            otherClusters = List.copyOf(otherClusters);
+            missingPermissions = List.copyOf(missingPermissions);
         }
 
-        SideView with(List<String> moreMissing) {
-            return new SideView(
+        SideSnapshot withMissingPermissions(List<String> additionalPermissions) {
+            return new SideSnapshot(
                     version,
                     cluster,
                     operators,
-                    neighbours,
-                    Stream.concat(missing.stream(), moreMissing.stream()).toList());
+                    otherClusters,
+                    Stream.concat(missingPermissions.stream(), additionalPermissions.stream()).toList());
         }
     }
 }

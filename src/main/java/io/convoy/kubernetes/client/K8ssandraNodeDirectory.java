@@ -24,35 +24,35 @@ import org.jboss.logging.Logger;
  * the new Kubernetes cluster.
  */
 @Singleton
-final class K8ssandraNodes implements PlatformNodeDirectory {
+final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
 
-    private static final Logger LOG = Logger.getLogger(K8ssandraNodes.class);
+    private static final Logger LOG = Logger.getLogger(K8ssandraNodeDirectory.class);
     private static final int NATIVE_PORT = 9042;
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    K8ssandraNodes(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    K8ssandraNodeDirectory(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
     public List<Endpoint> findEndpoints(Cluster cluster) {
-        return ask(cluster, side -> side.cluster().stream()
-                        .flatMap(found -> found.datacenters().stream())
-                        .flatMap(datacenter -> side.pods(datacenter).stream())
+        return queryBothSides(cluster, side -> side.findCluster().stream()
+                        .flatMap(k8ssandraCluster -> k8ssandraCluster.datacenters().stream())
+                        .flatMap(datacenter -> side.listPods(datacenter).stream())
                         .map(node -> new Endpoint(node.address(), NATIVE_PORT)))
                 .toList();
     }
 
     @Override
     public Optional<String> findLogin(Cluster cluster) {
-        return ask(
+        return queryBothSides(
                         cluster,
                         side -> side
-                                .cluster()
+                                .findCluster()
                                 .map(K8ssandraCluster::superuserSecret)
                                 .flatMap(name -> side.find(ResourceKind.SECRET, name))
-                                .flatMap(K8ssandraNodes::login)
+                                .flatMap(K8ssandraNodeDirectory::toLogin)
                                 .stream())
                 .findFirst();
     }
@@ -60,41 +60,41 @@ final class K8ssandraNodes implements PlatformNodeDirectory {
     @Override
     public Optional<Socket> forwardPort(Cluster cluster, String address, int port) throws IOException {
         record Pod(KubernetesApi api, String namespace, String name) {}
-        Optional<Pod> found = ask(cluster, side -> side.cluster().stream()
+        Optional<Pod> matchingPod = queryBothSides(cluster, side -> side.findCluster().stream()
                         .flatMap(resource -> resource.datacenters().stream())
-                        .flatMap(datacenter -> side.pods(datacenter).stream()
+                        .flatMap(datacenter -> side.listPods(datacenter).stream()
                                 .filter(pod -> pod.address().equals(address))
                                 .map(pod -> new Pod(side.api(), datacenter.namespace(), pod.pod()))))
                 .findFirst();
         try {
-            return found.map(pod -> pod.api().forward(pod.namespace(), pod.name(), port));
-        } catch (KubernetesTrouble e) {
+            return matchingPod.map(pod -> pod.api().openPortForward(pod.namespace(), pod.name(), port));
+        } catch (KubernetesException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private static Optional<String> login(Resource secret) {
-        return decoded(secret, "username")
-                .flatMap(user -> decoded(secret, "password").map(password -> user + ":" + password));
+    private static Optional<String> toLogin(Resource secret) {
+        return decodeSecretValue(secret, "username")
+                .flatMap(user -> decodeSecretValue(secret, "password").map(password -> user + ":" + password));
     }
 
-    private static Optional<String> decoded(Resource secret, String key) {
-        return secret.text("data", key)
+    private static Optional<String> decodeSecretValue(Resource secret, String key) {
+        return secret.textAt("data", key)
                 .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
     /** Runs the query on the old side first, because that side is authoritative until the migration is complete. */
-    private <T> Stream<T> ask(Cluster cluster, Function<Sides.Side, Stream<T>> question) {
-        Stream<Access> ways =
+    private <T> Stream<T> queryBothSides(Cluster cluster, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
+        Stream<Access> accessSettings =
                 Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream());
-        return ways.flatMap(access -> access.kubernetes().stream())
-                .flatMap(access -> ask(cluster, access, question).stream());
+        return accessSettings.flatMap(access -> access.kubernetes().stream())
+                .flatMap(access -> querySide(cluster, access, query).stream());
     }
 
-    private <T> List<T> ask(Cluster cluster, KubernetesAccess access, Function<Sides.Side, Stream<T>> question) {
+    private <T> List<T> querySide(Cluster cluster, KubernetesAccess access, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
         try {
-            return question.apply(new Sides.Side(access, clusters.to(access))).toList();
-        } catch (KubernetesTrouble e) {
+            return query.apply(new KubernetesSides.KubernetesSide(access, kubernetesClients.getApi(access))).toList();
+        } catch (KubernetesException e) {
             LOG.debugf("The nodes of %s are not known from Kubernetes: %s", cluster.name(), e.getMessage());
             return List.of();
         }

@@ -13,57 +13,57 @@ import java.util.stream.Stream;
  *
  * @param software {@code k8ssandra-operator} or {@code cass-operator}
  * @param version the tag of its image; an empty string if there is none
- * @param gitOpsOwner the GitOps tool that would scale it up again after Convoy has paused it
+ * @param gitOpsOwner the GitOpsOwner tool that would scale it up again after Convoy has paused it
  */
-public record OperatorFound(
+public record InstalledOperator(
         Operator operator,
         String software,
         String version,
         int replicas,
-        Optional<GitOps> keeper,
+        Optional<GitOpsOwner> gitOpsOwner,
         Optional<Release> release) {
 
-    public static final String K8SSANDRA = "k8ssandra-operator";
-    public static final String CASSANDRA = "cass-operator";
+    public static final String K8SSANDRA_OPERATOR = "k8ssandra-operator";
+    public static final String CASS_OPERATOR = "cass-operator";
 
     private static final Pattern IMAGE =
-            Pattern.compile("(?:.*/)?(" + K8SSANDRA + "|" + CASSANDRA + ")(?::v?([^@]+))?(?:@.*)?");
+            Pattern.compile("(?:.*/)?(" + K8SSANDRA_OPERATOR + "|" + CASS_OPERATOR + ")(?::v?([^@]+))?(?:@.*)?");
 
     /** Recognises an operator by its Deployment's image or labels; empty for any other Deployment. */
-    public static Optional<OperatorFound> of(Resource deployment) {
-        List<String> images = deployment.at("spec", "template", "spec").list("containers").stream()
-                .flatMap(container -> container.text("image").stream())
+    public static Optional<InstalledOperator> detect(Resource deployment) {
+        List<String> images = deployment.childAt("spec", "template", "spec").listAt("containers").stream()
+                .flatMap(container -> container.textAt("image").stream())
                 .toList();
         return images.stream()
                 .map(IMAGE::matcher)
                 .filter(Matcher::matches)
-                .map(image -> found(
+                .map(image -> fromDeployment(
                         deployment,
                         image.group(1),
                         Optional.ofNullable(image.group(2)).orElse("")))
                 .findFirst()
-                .or(() -> byLabel(deployment));
+                .or(() -> detectByLabel(deployment));
     }
 
     /** Recognises an operator by its label, because a private registry may name the image differently. */
-    private static Optional<OperatorFound> byLabel(Resource deployment) {
+    private static Optional<InstalledOperator> detectByLabel(Resource deployment) {
         return deployment
-                .label("app.kubernetes.io/name")
-                .filter(name -> Stream.of(K8SSANDRA, CASSANDRA).anyMatch(name::equals))
-                .map(name -> found(
+                .findLabel("app.kubernetes.io/name")
+                .filter(name -> Stream.of(K8SSANDRA_OPERATOR, CASS_OPERATOR).anyMatch(name::equals))
+                .map(name -> fromDeployment(
                         deployment,
                         name,
-                        deployment.label("app.kubernetes.io/version").orElse("")));
+                        deployment.findLabel("app.kubernetes.io/version").orElse("")));
     }
 
-    private static OperatorFound found(Resource deployment, String software, String version) {
-        return new OperatorFound(
+    private static InstalledOperator fromDeployment(Resource deployment, String software, String version) {
+        return new InstalledOperator(
                 new Operator(deployment.namespace(), deployment.name()),
                 software,
                 version,
-                deployment.number("spec", "replicas").orElse(1),
-                GitOps.of(deployment),
-                deployment.release());
+                deployment.intAt("spec", "replicas").orElse(1),
+                GitOpsOwner.detect(deployment),
+                deployment.helmRelease());
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.convoy.kubernetes.model.ResourceKind;
  * @param verb the RBAC verb, for example {@code patch}
  * @param namespace the namespace, or {@link KubernetesApi#ALL_NAMESPACES}
  */
-public record Permission(String verb, ResourceKind kind, String namespace) {
+public record RbacPermission(String verb, ResourceKind kind, String namespace) {
 
     @Override
     public String toString() {

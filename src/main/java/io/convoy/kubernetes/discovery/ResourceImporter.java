@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Converts Kubernetes resources into inventory clusters, using the importer for resource files. */
-final class ResourceFile {
+final class ResourceImporter {
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final ByteSize LARGEST = ByteSize.parse("16MiB");
+    private static final ByteSize MAX_SIZE = ByteSize.parse("16MiB");
 
-    private ResourceFile() {}
+    private ResourceImporter() {}
 
-    static Stream<Cluster> read(Map<String, Object> tree, ImportFormat format) {
+    static Stream<Cluster> importClusters(Map<String, Object> tree, ImportFormat format) {
         try {
-            return new InventoryReader(LARGEST)
+            return new InventoryReader(MAX_SIZE)
                     .readFleet(JSON.writeValueAsBytes(tree), format, Fleet.DEFAULT_NAME).clusters().stream();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Resources are plain values", e);

@@ -9,10 +9,10 @@ import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraCluster;
-import io.convoy.kubernetes.model.NewCluster;
-import io.convoy.kubernetes.model.NewDatacenter;
+import io.convoy.kubernetes.model.ClusterManifestBuilder;
+import io.convoy.kubernetes.model.DatacenterSpecBuilder;
 import io.convoy.kubernetes.model.Resource;
-import io.convoy.kubernetes.model.ResourceChanges;
+import io.convoy.kubernetes.model.ResourceDiff;
 import io.convoy.plan.model.PlannedNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -31,53 +31,53 @@ import java.util.stream.Stream;
  * @param snapshot the state of both Kubernetes clusters, or empty if either could not be read
  * @param template the user's overrides for the new K8ssandraCluster resource
  */
-record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource template) {
+record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapshot, Resource template) {
 
     static final String STRATEGY = "k8ssandra-new-cluster";
 
-    private static final int MOST_SEEDS = 3;
+    private static final int MAX_SEEDS = 3;
 
     /** Rejects a cluster whose target has no datacenters, or has one that replaces no source datacenter. */
-    KubernetesMove {
-        List<TargetDatacenter> planned =
+    KubernetesMigration {
+        List<TargetDatacenter> targets =
                 cluster.target().map(MigrationTarget::datacenters).orElse(List.of());
-        if (planned.isEmpty()
-                || planned.stream().anyMatch(datacenter -> datacenter.replaces().isEmpty())) {
-            String why = "name the datacenters that it gets, each with 'replaces' for the one that goes";
+        if (targets.isEmpty()
+                || targets.stream().anyMatch(datacenter -> datacenter.replaces().isEmpty())) {
+            String problem = "name the datacenters that it gets, each with 'replaces' for the one that goes";
             throw Refusal.invalid(
-                    "Cluster " + cluster.name() + " cannot be planned with " + STRATEGY + ": " + why,
-                    List.of(Problem.at("/target/datacenters", why)));
+                    "Cluster " + cluster.name() + " cannot be planned with " + STRATEGY + ": " + problem,
+                    List.of(Problem.at("/target/datacenters", problem)));
         }
     }
 
-    List<TargetDatacenter> planned() {
+    List<TargetDatacenter> targetDatacenters() {
         return cluster.target().map(MigrationTarget::datacenters).orElse(List.of());
     }
 
     /** Returns the Cassandra names of the datacenters that are replaced. */
-    List<String> sources() {
-        return planned().stream()
+    List<String> sourceDatacenterNames() {
+        return targetDatacenters().stream()
                 .flatMap(datacenter -> datacenter.replaces().stream())
                 .toList();
     }
 
-    KubernetesAccess oldPlace() {
+    KubernetesAccess sourceAccess() {
         return cluster.access().flatMap(access -> access.kubernetes()).orElseThrow();
     }
 
-    KubernetesAccess newPlace() {
+    KubernetesAccess targetAccess() {
         return cluster.target()
                 .flatMap(MigrationTarget::access)
                 .flatMap(access -> access.kubernetes())
                 .orElseThrow();
     }
 
-    Optional<K8ssandraCluster> old() {
-        return view.flatMap(seen -> seen.old().cluster());
+    Optional<K8ssandraCluster> sourceCluster() {
+        return snapshot.flatMap(observed -> observed.source().cluster());
     }
 
-    List<CassandraDatacenter> datacenters() {
-        return view.map(KubernetesView::datacenters).orElse(List.of());
+    List<CassandraDatacenter> sourceDatacenters() {
+        return snapshot.map(KubernetesSnapshot::datacenters).orElse(List.of());
     }
 
     /**
@@ -86,21 +86,21 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
      */
     List<String> knownDatacenters() {
         TreeSet<String> names = new TreeSet<>();
-        old().ifPresent(found -> {
-            found.datacenters().forEach(datacenter -> names.add(datacenter.cassandraName()));
-            names.addAll(found.resource().texts("spec", "externalDatacenters"));
+        sourceCluster().ifPresent(source -> {
+            source.datacenters().forEach(datacenter -> names.add(datacenter.cassandraName()));
+            names.addAll(source.resource().textsAt("spec", "externalDatacenters"));
         });
         return List.copyOf(names);
     }
 
     /** Returns the nodes of each replaced datacenter. A node is named after its pod. */
-    Map<String, List<PlannedNode>> nodes() {
-        return datacenters().stream()
-                .filter(datacenter -> sources().contains(datacenter.cassandraName()))
-                .collect(Collectors.toMap(CassandraDatacenter::cassandraName, KubernetesMove::nodes));
+    Map<String, List<PlannedNode>> sourceNodesByDatacenter() {
+        return sourceDatacenters().stream()
+                .filter(datacenter -> sourceDatacenterNames().contains(datacenter.cassandraName()))
+                .collect(Collectors.toMap(CassandraDatacenter::cassandraName, KubernetesMigration::toPlannedNodes));
     }
 
-    private static List<PlannedNode> nodes(CassandraDatacenter datacenter) {
+    private static List<PlannedNode> toPlannedNodes(CassandraDatacenter datacenter) {
         return datacenter.nodes().stream()
                 .map(node -> new PlannedNode(
                         node.pod(), node.rack(), Optional.of(node.address()), Optional.empty(), Optional.empty()))
@@ -108,15 +108,15 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
     }
 
     /** Chooses seed addresses, preferring nodes in different racks so that a seed survives the loss of one rack. */
-    List<String> seeds() {
-        List<PodNode> nodes = datacenters().stream()
+    List<String> chooseSeeds() {
+        List<PodNode> nodes = sourceDatacenters().stream()
                 .flatMap(datacenter -> datacenter.nodes().stream())
                 .toList();
-        Set<String> racks = new LinkedHashSet<>();
-        List<String> first = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        nodes.forEach(node -> (racks.add(node.rack()) ? first : others).add(node.address()));
-        return Stream.concat(first.stream(), others.stream()).limit(MOST_SEEDS).toList();
+        Set<String> seenRacks = new LinkedHashSet<>();
+        List<String> firstOfEachRack = new ArrayList<>();
+        List<String> remainingAddresses = new ArrayList<>();
+        nodes.forEach(node -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses).add(node.address()));
+        return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream()).limit(MAX_SEEDS).toList();
     }
 
     /**
@@ -124,24 +124,24 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
      * datacenter that is to be replaced.
      */
     Optional<Resource> manifest() {
-        return old().filter(found -> sources().stream()
-                        .allMatch(name -> found.datacenter(name).isPresent()))
-                .map(found -> new NewCluster(found, replacements(found), newPlace())
-                        .manifest(knownDatacenters(), seeds(), template));
+        return sourceCluster().filter(source -> sourceDatacenterNames().stream()
+                        .allMatch(name -> source.findDatacenter(name).isPresent()))
+                .map(source -> new ClusterManifestBuilder(source, pairReplacements(source), targetAccess())
+                        .buildManifest(knownDatacenters(), chooseSeeds(), template));
     }
 
-    private List<NewDatacenter> replacements(K8ssandraCluster found) {
-        return planned().stream()
-                .flatMap(planned -> planned.replaces().flatMap(found::datacenter).stream()
-                        .map(replaced -> new NewDatacenter(replaced, planned.datacenter())))
+    private List<DatacenterSpecBuilder> pairReplacements(K8ssandraCluster source) {
+        return targetDatacenters().stream()
+                .flatMap(target -> target.replaces().flatMap(source::findDatacenter).stream()
+                        .map(replaced -> new DatacenterSpecBuilder(replaced, target.datacenter())))
                 .toList();
     }
 
     /** Describes for reviewers how the new K8ssandraCluster differs from the source. */
-    List<String> changes() {
+    List<String> manifestChanges() {
         return manifest()
                 .map(manifest ->
-                        ResourceChanges.between(old().orElseThrow().resource().at("spec"), manifest.at("spec")))
+                        ResourceDiff.listDifferences(sourceCluster().orElseThrow().resource().childAt("spec"), manifest.childAt("spec")))
                 .orElse(List.of());
     }
 }

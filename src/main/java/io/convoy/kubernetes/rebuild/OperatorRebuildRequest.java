@@ -1,7 +1,7 @@
 package io.convoy.kubernetes.rebuild;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -13,42 +13,42 @@ import java.util.Optional;
  * A request that k8ssandra-operator rebuild a datacenter. The request consists of annotations on the K8ssandraCluster,
  * to which the operator responds by creating one CassandraTask.
  */
-record RebuildOrder(Sides.Side side, K8ssandraDatacenter datacenter) {
+record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraDatacenter datacenter) {
 
-    private static final String REPLICATION = "k8ssandra.io/dc-replication";
+    private static final String REPLICATION_ANNOTATION = "k8ssandra.io/dc-replication";
     private static final JsonMapper JSON = new JsonMapper();
 
-    static RebuildOrder of(Sides sides, String datacenter) {
-        return new RebuildOrder(sides.fresh(), sides.fresh().datacenter(datacenter));
+    static OperatorRebuildRequest of(KubernetesSides sides, String datacenter) {
+        return new OperatorRebuildRequest(sides.target(), sides.target().requireDatacenter(datacenter));
     }
 
     /**
      * Returns whether the request is still set. k8ssandra-operator removes it when the task ends, whether or not the
      * task succeeded.
      */
-    boolean stands() {
-        return side.existing().filled().equals(Optional.of(datacenter.resourceName()));
+    boolean isActive() {
+        return side.requireCluster().rebuildingDatacenter().equals(Optional.of(datacenter.resourceName()));
     }
 
-    void give(String source, Map<String, Integer> replicas) {
+    void submit(String source, Map<String, Integer> replicas) {
         String replication =
                 JSON.valueToTree(Map.of(datacenter.cassandraName(), replicas)).toString();
-        patch(Map.of(
+        patchCluster(Map.of(
                 "metadata",
                         Map.of(
                                 "annotations",
-                                Map.of(K8ssandraCluster.FILLED, datacenter.resourceName(), REPLICATION, replication)),
+                                Map.of(K8ssandraCluster.REBUILD_ANNOTATION, datacenter.resourceName(), REPLICATION_ANNOTATION, replication)),
                 "spec", Map.of("cassandra", Map.of("rebuild", Map.of("sourceDc", source)))));
     }
 
     void withdraw() {
-        Map<String, Object> none = new HashMap<>();
-        none.put(K8ssandraCluster.FILLED, null);
-        none.put(REPLICATION, null);
-        patch(Map.of("metadata", Map.of("annotations", none)));
+        Map<String, Object> removedAnnotations = new HashMap<>();
+        removedAnnotations.put(K8ssandraCluster.REBUILD_ANNOTATION, null);
+        removedAnnotations.put(REPLICATION_ANNOTATION, null);
+        patchCluster(Map.of("metadata", Map.of("annotations", removedAnnotations)));
     }
 
-    Optional<RebuildTask> task() {
+    Optional<RebuildTask> findTask() {
         return side.api()
                 .find(ResourceKind.CASSANDRA_TASK, datacenter.namespace(), taskName())
                 .map(RebuildTask::new);
@@ -62,12 +62,12 @@ record RebuildOrder(Sides.Side side, K8ssandraDatacenter datacenter) {
         return datacenter.resourceName() + "-rebuild";
     }
 
-    private void patch(Map<String, ?> change) {
+    private void patchCluster(Map<String, ?> change) {
         side.api()
                 .patch(
                         ResourceKind.K8SSANDRA_CLUSTER,
-                        side.at().namespace(),
-                        side.at().cluster(),
+                        side.location().namespace(),
+                        side.location().cluster(),
                         change);
     }
 }

@@ -6,8 +6,8 @@ import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
-import io.convoy.kubernetes.client.KubernetesClusters;
-import io.convoy.kubernetes.client.Sides;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.KubernetesStep.Operator;
@@ -21,12 +21,12 @@ import java.util.List;
  * changes to its cluster.
  */
 @Singleton
-final class OperatorProbe implements DriftProbe {
+final class PausedOperatorProbe implements DriftProbe {
 
-    private final KubernetesClusters clusters;
+    private final KubernetesClients kubernetesClients;
 
-    OperatorProbe(KubernetesClusters clusters) {
-        this.clusters = clusters;
+    PausedOperatorProbe(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
     }
 
     @Override
@@ -35,29 +35,29 @@ final class OperatorProbe implements DriftProbe {
     }
 
     @Override
-    public List<Difference> findDrift(Cluster cluster, Position at) {
-        if (at.startedSteps(ResumeOperators.class).findAny().isPresent()) {
+    public List<Difference> findDrift(Cluster cluster, Position position) {
+        if (position.startedSteps(ResumeOperators.class).findAny().isPresent()) {
             return List.of();
         }
-        List<Operator> paused = at.completedSteps(PauseOperators.class)
+        List<Operator> pausedOperators = position.completedSteps(PauseOperators.class)
                 .flatMap(step -> step.operators().stream())
                 .toList();
-        return paused.isEmpty()
+        return pausedOperators.isEmpty()
                 ? List.of()
-                : running(Sides.of(cluster, clusters).old().api(), paused);
+                : findScaledUpOperators(KubernetesSides.of(cluster, kubernetesClients).source().api(), pausedOperators);
     }
 
-    private static List<Difference> running(KubernetesApi api, List<Operator> paused) {
-        return paused.stream()
+    private static List<Difference> findScaledUpOperators(KubernetesApi api, List<Operator> pausedOperators) {
+        return pausedOperators.stream()
                 .flatMap(operator ->
                         api.find(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment()).stream()
-                                .map(OperatorPauses::wanted)
+                                .map(OperatorPauseManager::desiredReplicas)
                                 .filter(replicas -> replicas > 0)
-                                .map(replicas -> difference(operator, replicas)))
+                                .map(replicas -> toDifference(operator, replicas)))
                 .toList();
     }
 
-    private static Difference difference(Operator operator, int replicas) {
+    private static Difference toDifference(Operator operator, int replicas) {
         return new Difference(
                 "operator " + operator,
                 "scaled to " + Plurals.format(replicas, "replica"),

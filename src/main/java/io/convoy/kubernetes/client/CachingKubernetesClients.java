@@ -17,63 +17,63 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Caches one client for each kubeconfig and context, and replaces it when the file has changed. */
 @Singleton
-final class LiveClusters implements KubernetesClusters {
+final class CachingKubernetesClients implements KubernetesClients {
 
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
     private static final int RETRIES = 1;
-    private static final String HERE = "where Convoy runs";
+    private static final String LOCAL_CLUSTER_NAME = "where Convoy runs";
 
-    private final Map<Door, Open> clients = new ConcurrentHashMap<>();
+    private final Map<ClientKey, CachedApi> clients = new ConcurrentHashMap<>();
 
-    private record Door(Optional<SecretReference> kubeconfig, Optional<String> context) {}
+    private record ClientKey(Optional<SecretReference> kubeconfig, Optional<String> context) {}
 
     /**
      * A cached client.
      *
      * @param lastModified the modification time of its kubeconfig; a change, such as a new token, requires a new client
      */
-    private record Open(long changed, LiveKubernetes client) {}
+    private record CachedApi(long lastModified, Fabric8KubernetesApi client) {}
 
     @Override
-    public KubernetesApi to(KubernetesAccess access) {
-        Door door = new Door(access.kubeconfig(), access.context());
-        long changed = access.kubeconfig()
-                .map(LiveClusters::file)
+    public KubernetesApi getApi(KubernetesAccess access) {
+        ClientKey clientKey = new ClientKey(access.kubeconfig(), access.context());
+        long lastModified = access.kubeconfig()
+                .map(CachingKubernetesClients::resolveKubeconfig)
                 .map(File::lastModified)
                 .orElse(0L);
-        return clients.compute(door, (key, known) -> {
-                    if (known != null && known.changed() == changed) {
-                        return known;
+        return clients.compute(clientKey, (key, cached) -> {
+                    if (cached != null && cached.lastModified() == lastModified) {
+                        return cached;
                     }
-                    if (known != null) {
-                        known.client().close();
+                    if (cached != null) {
+                        cached.client().close();
                     }
-                    return new Open(changed, open(access));
+                    return new CachedApi(lastModified, openClient(access));
                 })
                 .client();
     }
 
-    private static LiveKubernetes open(KubernetesAccess access) {
-        String called = access.context().map(context -> "context " + context).orElse(HERE);
+    private static Fabric8KubernetesApi openClient(KubernetesAccess access) {
+        String displayName = access.context().map(context -> "context " + context).orElse(LOCAL_CLUSTER_NAME);
         try {
-            Config config = new ConfigBuilder(configured(access))
-                    .withConnectionTimeout(PATIENCE_MILLIS)
-                    .withRequestTimeout(PATIENCE_MILLIS)
+            Config config = new ConfigBuilder(loadConfig(access))
+                    .withConnectionTimeout(TIMEOUT_MILLIS)
+                    .withRequestTimeout(TIMEOUT_MILLIS)
                     .withRequestRetryBackoffLimit(RETRIES)
                     // Over HTTP/2, an API server that rejects a login closes the connection before it has sent the
                     // reason.
                     .withHttp2Disable(true)
                     .build();
-            return new LiveKubernetes(
-                    called, new KubernetesClientBuilder().withConfig(config).build());
+            return new Fabric8KubernetesApi(
+                    displayName, new KubernetesClientBuilder().withConfig(config).build());
         } catch (KubernetesClientException e) {
-            throw new KubernetesTrouble(
-                    "Kubernetes (" + called + ") cannot be reached: its kubeconfig is not valid", true);
+            throw new KubernetesException(
+                    "Kubernetes (" + displayName + ") cannot be reached: its kubeconfig is not valid", true);
         }
     }
 
-    private static Config configured(KubernetesAccess access) {
-        Optional<File> file = access.kubeconfig().map(LiveClusters::file);
+    private static Config loadConfig(KubernetesAccess access) {
+        Optional<File> file = access.kubeconfig().map(CachingKubernetesClients::resolveKubeconfig);
         if (file.isEmpty()) {
             return Config.autoConfigure(null);
         }
@@ -82,10 +82,10 @@ final class LiveClusters implements KubernetesClusters {
                 .orElseGet(() -> Config.fromKubeconfig(file.get()));
     }
 
-    private static File file(SecretReference reference) {
+    private static File resolveKubeconfig(SecretReference reference) {
         Path path = Path.of(reference.value().substring("file:".length()));
         if (!reference.isAllowed() || !Files.isReadable(path)) {
-            throw new KubernetesTrouble(
+            throw new KubernetesException(
                     reference + " cannot be read: check that the file exists, and that convoy.secrets in the server's"
                             + " configuration allows it",
                     true);
@@ -95,6 +95,6 @@ final class LiveClusters implements KubernetesClusters {
 
     @PreDestroy
     void close() {
-        clients.values().forEach(open -> open.client().close());
+        clients.values().forEach(cached -> cached.client().close());
     }
 }

@@ -4,22 +4,22 @@ package io.convoy.kubernetes.client;
  * Thrown when a Kubernetes cluster does not respond, does not accept Convoy's login, or rejects a request. The message
  * names the cluster and the cause.
  */
-public final class KubernetesTrouble extends RuntimeException {
+public final class KubernetesException extends RuntimeException {
 
-    private final boolean refused;
+    private final boolean permanent;
 
     /**
      * Creates the exception.
      *
      * @param permanent whether the request was rejected, so that a retry will not help
      */
-    public KubernetesTrouble(String message, boolean refused) {
+    public KubernetesException(String message, boolean permanent) {
         super(message);
-        this.refused = refused;
+        this.permanent = permanent;
     }
 
     /** Returns whether a retry would fail in the same way. */
-    public boolean isRefusal() {
-        return refused;
+    public boolean isPermanent() {
+        return permanent;
     }
 }

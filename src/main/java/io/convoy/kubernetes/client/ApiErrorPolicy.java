@@ -1,0 +1,27 @@
+package io.convoy.kubernetes.client;
+
+import io.convoy.execution.run.Outcome;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/** Converts Kubernetes API errors into step outcomes. */
+public final class ApiErrorPolicy {
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration BLOCKED_RETRY_INTERVAL = Duration.ofSeconds(15);
+
+    private ApiErrorPolicy() {}
+
+    /**
+     * Runs one poll of a step. If the API server is unavailable the step waits, because an outage of several minutes
+     * harms no node. If it rejects a request, the step is blocked until an operator fixes the cause.
+     */
+    public static Outcome runPoll(Supplier<Outcome> poll) {
+        try {
+            return poll.get();
+        } catch (KubernetesException e) {
+            String reason = String.valueOf(e.getMessage());
+            return e.isPermanent() ? new Outcome.Blocked(reason, BLOCKED_RETRY_INTERVAL) : Outcome.waiting(reason, RETRY_INTERVAL);
+        }
+    }
+}

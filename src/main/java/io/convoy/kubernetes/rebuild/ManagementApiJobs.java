@@ -1,0 +1,83 @@
+package io.convoy.kubernetes.rebuild;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.kubernetes.client.KubernetesException;
+import io.convoy.kubernetes.client.PodHttpClient;
+import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
+import io.convoy.kubernetes.model.ResourceKind;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Starts and polls asynchronous jobs through the Management API of Cassandra pods. A pod loses its jobs when it
+ * restarts.
+ */
+record ManagementApiJobs(PodHttpClient http) {
+
+    private static final int PORT = 8080;
+    private static final int NOT_FOUND = 404;
+    private static final JsonMapper JSON = new JsonMapper();
+
+    /**
+     * The state of one job.
+     *
+     * @param status {@code WAITING} while the job is queued or running, then {@code COMPLETED} or {@code ERROR}
+     */
+    record JobStatus(String status, String error) {}
+
+    /** Creates a client that presents the same certificate as the datacenter's operator, if one is configured. */
+    static ManagementApiJobs of(KubernetesSides.KubernetesSide side, K8ssandraDatacenter datacenter) {
+        return new ManagementApiJobs(datacenter
+                .findText("managementApiAuth", "manual", "clientSecretName")
+                .map(name -> side.find(ResourceKind.SECRET, name)
+                        .orElseThrow(() -> new KubernetesException("The new side has no secret " + name, true)))
+                .map(PodHttpClient::mutualTls)
+                .orElse(PodHttpClient.PLAIN));
+    }
+
+    /**
+     * Starts a rebuild on a pod and returns the job's id. A second rebuild waits for the first and then skips the
+     * ranges that the first has copied.
+     */
+    String startRebuild(PodNode pod, String source) {
+        PodHttpClient.PodResponse response = send("POST", pod, "/api/v1/ops/node/rebuild?src_dc=", source);
+        String id = response.text().strip();
+        if (!id.matches("[\\w-]{1,64}")) {
+            throw unexpectedResponse(pod, response);
+        }
+        return id;
+    }
+
+    Optional<JobStatus> findJob(PodNode pod, String id) {
+        PodHttpClient.PodResponse response = send("GET", pod, "/api/v0/ops/executor/job?job_id=", id);
+        if (response.status() == NOT_FOUND) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode job = JSON.readTree(response.text());
+            if (!job.has("status")) {
+                throw unexpectedResponse(pod, response);
+            }
+            return Optional.of(
+                    new JobStatus(job.path("status").asText(), job.path("error").asText()));
+        } catch (JsonProcessingException e) {
+            throw unexpectedResponse(pod, response);
+        }
+    }
+
+    private PodHttpClient.PodResponse send(String method, PodNode pod, String path, String queryValue) {
+        return http.send(
+                method, new Endpoint(pod.address(), PORT), path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
+    }
+
+    private static KubernetesException unexpectedResponse(PodNode pod, PodHttpClient.PodResponse response) {
+        return new KubernetesException(
+                "The Management API of " + pod.pod() + " answered " + response.status() + " and named no job", false);
+    }
+}
