@@ -105,12 +105,12 @@ final class StatusCacheEntry {
         return Uni.createFrom()
                 .emitter(emitter -> emitter.onTermination(addListener(knownVersion, timeout, new StatusListener() {
                     @Override
-                    public void tell(ClusterStatus status) {
+                    public void onStatus(ClusterStatus status) {
                         emitter.complete(status);
                     }
 
                     @Override
-                    public void fail(Throwable cause) {
+                    public void onFailure(Throwable cause) {
                         emitter.fail(cause);
                     }
                 })));
@@ -132,12 +132,12 @@ final class StatusCacheEntry {
         long now = System.nanoTime();
         List.copyOf(waiters).stream()
                 .filter(waiter -> waiter.deadline() - now <= 0 && waiters.remove(waiter))
-                .forEach(waiter -> waiter.listener().fail(cause));
+                .forEach(waiter -> waiter.listener().onFailure(cause));
     }
 
     private void completeWaiter(Waiter waiter, ClusterStatus status) {
         if (waiters.remove(waiter)) {
-            waiter.listener().tell(status);
+            waiter.listener().onStatus(status);
         }
     }
 

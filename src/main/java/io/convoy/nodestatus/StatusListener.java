@@ -3,8 +3,8 @@ package io.convoy.nodestatus;
 /** A callback that waits for a cluster's status to change. It is called once and must not block the calling thread. */
 public interface StatusListener {
 
-    void tell(ClusterStatus status);
+    void onStatus(ClusterStatus status);
 
     /** Reports that the status cannot be determined at present. */
-    void fail(Throwable cause);
+    void onFailure(Throwable cause);
 }

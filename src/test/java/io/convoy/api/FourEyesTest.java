@@ -9,8 +9,8 @@ import static org.hamcrest.Matchers.equalTo;
 
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
-import io.convoy.api.http.Forbidden;
-import io.convoy.api.identity.FourEyes;
+import io.convoy.api.http.MissingPermissionException;
+import io.convoy.api.identity.FourEyesPolicy;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
@@ -38,13 +38,13 @@ import org.junit.jupiter.api.Test;
 class FourEyesTest {
 
     private final FakePlanner planner;
-    private final FourEyes fourEyes;
+    private final FourEyesPolicy fourEyes;
     private final String name = "two-" + UUID.randomUUID().toString().substring(0, 8);
     private final String plans = "/api/v1/clusters/" + name + "/plans";
     private String ann;
     private String bob;
 
-    FourEyesTest(FakePlanner planner, FourEyes fourEyes) {
+    FourEyesTest(FakePlanner planner, FourEyesPolicy fourEyes) {
         this.planner = planner;
         this.fourEyes = fourEyes;
     }
@@ -126,8 +126,8 @@ class FourEyesTest {
                 Actor.CONVOY);
 
         // The caller of this test is who has just approved.
-        assertThatThrownBy(() -> fourEyes.beforeAnswer(run, new StepId("010-ask")))
-                .isInstanceOf(Forbidden.class)
+        assertThatThrownBy(() -> fourEyes.checkAnswer(run, new StepId("010-ask")))
+                .isInstanceOf(MissingPermissionException.class)
                 .hasMessageContaining("someone else must confirm its point of no return");
     }
 

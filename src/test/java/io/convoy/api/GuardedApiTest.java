@@ -99,11 +99,11 @@ class GuardedApiTest {
                 .put(plans + "/latest/approval")
                 .then()
                 .statusCode(200);
-        assertThat(people.of(cluster)).isEmpty();
+        assertThat(people.findMissingOperators(cluster)).isEmpty();
 
         tokens.listAll().forEach(token -> tokens.revoke(token.id(), ANN));
 
-        assertThat(people.of(cluster))
+        assertThat(people.findMissingOperators(cluster))
                 .hasValueSatisfying(said -> assertThat(said).contains("Nobody can answer its step 010-ask"));
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.api;
 
 import io.convoy.CompiledClasses;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HttpMethod;
@@ -26,7 +26,7 @@ record Operation(
         String path,
         String consumes,
         String produces,
-        @Nullable Needs needs) {
+        @Nullable RequiresPermission needs) {
 
     private static final String BASE = "/api/v1";
 
@@ -60,7 +60,7 @@ record Operation(
                         .replaceAll(": [^}]+}", "}"),
                 consumes == null ? "application/json" : consumes.value()[0].replace("*/*", "application/json"),
                 produces == null ? "application/json" : produces.value()[0],
-                method.getAnnotation(Needs.class));
+                method.getAnnotation(RequiresPermission.class));
     }
 
     Permission permission() {

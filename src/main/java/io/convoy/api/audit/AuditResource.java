@@ -1,6 +1,6 @@
 package io.convoy.api.audit;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.audit.AuditCheckpoint;
@@ -29,61 +29,61 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Audit")
 class AuditResource {
 
-    private static final int MOST_FOLLOWED = 500;
+    private static final int MAX_CONSEQUENCES = 500;
 
-    private final AuditLog audit;
-    private final AuditConsequenceFinder thread;
+    private final AuditLog auditLog;
+    private final AuditConsequenceFinder consequenceFinder;
     private final AuditCheckpointWriter checkpoints;
-    private final HistoryProof history;
+    private final AuditHistoryVerifier historyVerifier;
 
-    AuditResource(AuditLog audit, AuditConsequenceFinder thread, AuditCheckpointWriter checkpoints, HistoryProof history) {
-        this.audit = audit;
-        this.thread = thread;
+    AuditResource(AuditLog auditLog, AuditConsequenceFinder consequenceFinder, AuditCheckpointWriter checkpoints, AuditHistoryVerifier historyVerifier) {
+        this.auditLog = auditLog;
+        this.consequenceFinder = consequenceFinder;
         this.checkpoints = checkpoints;
-        this.history = history;
+        this.historyVerifier = historyVerifier;
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Operation(
             summary = "The audit log, oldest entry first; subject=cluster:orders or fleet:acme shows only that subject")
-    public Page<AuditEntryBody> list(
+    public Page<AuditEntryBody> listEntries(
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after,
             @QueryParam("last") @Nullable String last,
             @QueryParam("subject") @Nullable String subject) {
         Paging paging = Paging.of(limit, after);
-        long seen = last == null
-                ? paging.after().map(AuditResource::sequence).orElse(0L)
-                : Math.max(0, audit.lastSequence() - Paging.of(last, null).limit());
-        return page(audit.listEntries(seen, paging.limit(), Optional.ofNullable(subject)), paging.limit());
+        long afterSequence = last == null
+                ? paging.after().map(AuditResource::parseSequence).orElse(0L)
+                : Math.max(0, auditLog.lastSequence() - Paging.of(last, null).limit());
+        return toPage(auditLog.listEntries(afterSequence, paging.limit(), Optional.ofNullable(subject)), paging.limit());
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Path("/search")
     @Operation(
             summary = "Search the audit log, newest entry first",
             description =
                     "who=ann finds every token of ann; act=run. finds all acts that begin so; cluster=orders its runs,"
                             + " too; from= and until= are times; text= is searched in the details.")
-    public Page<AuditEntryBody> search(
+    public Page<AuditEntryBody> searchEntries(
             @BeanParam AuditSearch search,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
         Paging paging = Paging.of(limit, after);
-        long before = paging.after().map(AuditResource::sequence).orElse(Long.MAX_VALUE);
-        return page(audit.searchEntries(search.query(), before, paging.limit()), paging.limit());
+        long beforeSequence = paging.after().map(AuditResource::parseSequence).orElse(Long.MAX_VALUE);
+        return toPage(auditLog.searchEntries(search.toQuery(), beforeSequence, paging.limit()), paging.limit());
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Path("/{sequence: \\d+}/consequences")
     @Operation(
             summary = "What followed from one entry: from an approval the run and its end, from a wave's start its"
                     + " clusters")
-    public Page<AuditEntryBody> consequences(@PathParam("sequence") String sequence) {
-        List<AuditEntryBody> entries = thread.findConsequences(sequence(sequence), MOST_FOLLOWED).stream()
+    public Page<AuditEntryBody> listConsequences(@PathParam("sequence") String sequence) {
+        List<AuditEntryBody> entries = consequenceFinder.findConsequences(parseSequence(sequence), MAX_CONSEQUENCES).stream()
                 .map(AuditEntryBody::of)
                 .toList();
         if (entries.isEmpty()) {
@@ -92,40 +92,40 @@ class AuditResource {
         return new Page<>(entries, null);
     }
 
-    private static Page<AuditEntryBody> page(List<AuditEntry> entries, int limit) {
-        boolean full = entries.size() == limit;
+    private static Page<AuditEntryBody> toPage(List<AuditEntry> entries, int limit) {
+        boolean isFullPage = entries.size() == limit;
         return new Page<>(
                 entries.stream().map(AuditEntryBody::of).toList(),
-                full ? String.valueOf(entries.get(entries.size() - 1).sequence()) : null);
+                isFullPage ? String.valueOf(entries.get(entries.size() - 1).sequence()) : null);
     }
 
-    private static long sequence(String after) {
-        if (!after.matches("\\d{1,18}")) {
+    private static long parseSequence(String text) {
+        if (!text.matches("\\d{1,18}")) {
             throw Refusal.invalidAt("", "after is the sequence of the last entry that you have seen");
         }
-        return Long.parseLong(after);
+        return Long.parseLong(text);
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Path("/verification")
     @Operation(summary = "Check that the audit log was not changed, and that no run ever broke a rule of its program")
-    public AuditVerificationBody verify() {
-        return AuditVerificationBody.of(audit.verifyChain(), history.report());
+    public AuditVerificationBody verifyLog() {
+        return AuditVerificationBody.of(auditLog.verifyChain(), historyVerifier.verifyHistory());
     }
 
     @POST
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Path("/verification")
     @Operation(summary = "The same, and check the log against signed checkpoints that you send")
-    public AuditVerificationBody verifyAgainst(@Nullable KnownCheckpoints known) {
-        if (known == null || known.checkpoints() == null || known.checkpoints().isEmpty()) {
+    public AuditVerificationBody verifyAgainst(@Nullable KnownCheckpoints request) {
+        if (request == null || request.checkpoints() == null || request.checkpoints().isEmpty()) {
             throw Refusal.invalidAt("/checkpoints", "Send the lines of a file with checkpoints");
         }
-        return AuditVerificationBody.of(audit.verifyChain(read(known.checkpoints())), history.report());
+        return AuditVerificationBody.of(auditLog.verifyChain(parseCheckpoints(request.checkpoints())), historyVerifier.verifyHistory());
     }
 
-    private static List<AuditCheckpoint> read(List<String> lines) {
+    private static List<AuditCheckpoint> parseCheckpoints(List<String> lines) {
         try {
             return lines.stream().map(AuditCheckpoint::parse).toList();
         } catch (IllegalArgumentException e) {
@@ -134,13 +134,13 @@ class AuditResource {
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Path("/checkpoint")
     @Produces(MediaType.TEXT_PLAIN)
     @Operation(
             summary = "A signed checkpoint of the log's last entry. Keep it where database administrators cannot change"
                     + " it")
-    public String checkpoint() {
+    public String createCheckpoint() {
         return checkpoints.signCurrentHead() + "\n";
     }
 }

@@ -20,22 +20,22 @@ public record AuditSearch(
         @QueryParam("until") @Nullable String until,
         @QueryParam("text") @Nullable String text) {
 
-    public AuditQuery query() {
+    public AuditQuery toQuery() {
         return new AuditQuery(
-                given(who),
-                given(act),
-                given(cluster),
-                given(from).map(time -> instant("from", time)),
-                given(until).map(time -> instant("until", time)),
-                given(text));
+                nonBlank(who),
+                nonBlank(act),
+                nonBlank(cluster),
+                nonBlank(from).map(time -> parseInstant("from", time)),
+                nonBlank(until).map(time -> parseInstant("until", time)),
+                nonBlank(text));
     }
 
-    private static Optional<String> given(@Nullable String value) {
+    private static Optional<String> nonBlank(@Nullable String value) {
         return Optional.ofNullable(value).map(String::strip).filter(text -> !text.isEmpty());
     }
 
     /** Parses an ISO instant or a date. A date stands for the start of that day in UTC. */
-    private static Instant instant(String name, String value) {
+    private static Instant parseInstant(String name, String value) {
         try {
             return Instant.parse(value.matches("\\d{4}-\\d\\d-\\d\\d") ? value + "T00:00:00Z" : value);
         } catch (DateTimeParseException e) {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 public record AuditVerificationBody(
         boolean intact, long entries, String head, @Nullable String reason, HistoryBody history) {
 
-    static AuditVerificationBody of(AuditVerification proof, HistoryReport report) {
+    static AuditVerificationBody of(AuditVerification verification, HistoryReport report) {
         return new AuditVerificationBody(
-                proof.isIntact(),
-                proof.entryCount(),
-                proof.head().value(),
-                proof.violation().orElse(null),
+                verification.isIntact(),
+                verification.entryCount(),
+                verification.head().value(),
+                verification.violation().orElse(null),
                 HistoryBody.of(report));
     }
 }

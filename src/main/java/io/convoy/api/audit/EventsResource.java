@@ -1,6 +1,6 @@
 package io.convoy.api.audit;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
 import io.convoy.identity.roles.Permission;
@@ -27,47 +27,47 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class EventsResource {
 
-    private static final Duration EVERY = Duration.ofMillis(500);
-    private static final int AT_ONCE = 500;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final int BATCH_SIZE = 500;
 
-    private final AuditLog audit;
+    private final AuditLog auditLog;
 
-    EventsResource(AuditLog audit) {
-        this.audit = audit;
+    EventsResource(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     /**
      * Streams the entries that follow {@code Last-Event-ID}. The id of each event is the sequence number of its entry.
      */
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @Operation(
             summary =
                     "Everything that happens, as a stream of events. Last-Event-ID continues after the last one received")
-    public Multi<OutboundSseEvent> stream(
+    public Multi<OutboundSseEvent> streamEvents(
             @HeaderParam("Last-Event-ID") @DefaultValue("0") long lastEventId, @Context Sse sse) {
-        AtomicLong last = new AtomicLong(lastEventId);
+        AtomicLong lastSequence = new AtomicLong(lastEventId);
         return Multi.createFrom()
                 .ticks()
-                .every(EVERY)
+                .every(POLL_INTERVAL)
                 .onOverflow()
                 .drop()
                 .emitOn(Infrastructure.getDefaultWorkerPool())
                 .onItem()
-                .transformToMultiAndConcatenate(tick -> Multi.createFrom().iterable(news(last)))
-                .map(entry -> event(entry, sse));
+                .transformToMultiAndConcatenate(tick -> Multi.createFrom().iterable(readNewEntries(lastSequence)))
+                .map(entry -> toEvent(entry, sse));
     }
 
-    private List<AuditEntry> news(AtomicLong last) {
-        List<AuditEntry> entries = audit.listEntries(last.get(), AT_ONCE, Optional.empty());
+    private List<AuditEntry> readNewEntries(AtomicLong lastSequence) {
+        List<AuditEntry> entries = auditLog.listEntries(lastSequence.get(), BATCH_SIZE, Optional.empty());
         if (!entries.isEmpty()) {
-            last.set(entries.get(entries.size() - 1).sequence());
+            lastSequence.set(entries.get(entries.size() - 1).sequence());
         }
         return entries;
     }
 
-    private static OutboundSseEvent event(AuditEntry entry, Sse sse) {
+    private static OutboundSseEvent toEvent(AuditEntry entry, Sse sse) {
         return sse.newEventBuilder()
                 .id(Long.toString(entry.sequence()))
                 .name(entry.act().act())

@@ -1,7 +1,7 @@
 package io.convoy.api.audit;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.ClusterName;
 import io.convoy.evidence.EvidenceDocument;
 import io.convoy.evidence.EvidencePage;
@@ -34,14 +34,14 @@ class EvidenceResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
             summary =
                     "What the cluster's newest run has proven, by which step, when; as JSON, or as text/html to print",
             description = "The ETag is the SHA-256 of the JSON. Once the run has ended the JSON stays the same, and the"
                     + " audit log has its digest (evidence.recorded).")
-    public Response json(@PathParam("name") ClusterName name) {
+    public Response getJson(@PathParam("name") ClusterName name) {
         EvidenceDocument document = reports.createReport(name, caller.actor());
         return Response.ok(document.json())
                 .tag(new EntityTag(document.digest().value()))
@@ -49,9 +49,9 @@ class EvidenceResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Produces("text/html;qs=0.9")
-    public Response html(@PathParam("name") ClusterName name) {
+    public Response getHtml(@PathParam("name") ClusterName name) {
         // The report is sent as a download because it has inline styles, which are not allowed on pages that Convoy
         // serves.
         return Response.ok(EvidencePage.renderPage(reports.createReport(name, caller.actor())))

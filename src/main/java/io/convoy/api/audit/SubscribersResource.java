@@ -1,7 +1,7 @@
 package io.convoy.api.audit;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.base.Refusal;
@@ -31,11 +31,11 @@ class SubscribersResource {
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Operation(summary = "Subscribers to events, and what they have not received yet")
-    public Page<SubscriberReport> list(
+    public Page<SubscriberReport> listSubscribers(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).of(subscribers.listReports(), SubscriberReport::receiver);
+        return Paging.of(limit, after).selectPage(subscribers.listReports(), SubscriberReport::receiver);
     }
 
     /**
@@ -49,16 +49,16 @@ class SubscribersResource {
             @Nullable String receiver, @Nullable Long after) {}
 
     @POST
-    @Needs(Permission.PROGRAM_WRITE)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
     @Path("/redelivery")
     @Operation(summary = "Send a subscriber what waits for it at once, or all events after an audit entry again")
-    public SubscriberReport redeliver(@Nullable Redelivery order) {
-        if (order == null || order.receiver() == null) {
+    public SubscriberReport redeliverEvents(@Nullable Redelivery request) {
+        if (request == null || request.receiver() == null) {
             throw Refusal.invalidAt("/receiver", "Name the subscriber to redeliver to: {\"receiver\": \"env:HOOK_URL\"}");
         }
-        if (order.after() != null && order.after() < 0) {
+        if (request.after() != null && request.after() < 0) {
             throw Refusal.invalidAt("/after", "after is the number of an audit entry, or 0 for all of them");
         }
-        return subscribers.redeliverEvents(order.receiver(), Optional.ofNullable(order.after()), caller.actor());
+        return subscribers.redeliverEvents(request.receiver(), Optional.ofNullable(request.after()), caller.actor());
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.audit;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.audit.UnreadableRowRegistry;
 import io.convoy.audit.Unreadable;
@@ -15,18 +15,18 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class UnreadableResource {
 
-    private final UnreadableRowRegistry setAside;
+    private final UnreadableRowRegistry unreadableRows;
 
-    UnreadableResource(UnreadableRowRegistry setAside) {
-        this.setAside = setAside;
+    UnreadableResource(UnreadableRowRegistry unreadableRows) {
+        this.unreadableRows = unreadableRows;
     }
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Operation(
             summary = "Stored rows that cannot be read, with the reason. Everything else continues without them",
             description = "kind is cluster, plan, approval, run, program, wave, hold, choice, subscriber or freeze.")
     public Page<Unreadable> list() {
-        return new Page<>(setAside.listUnreadableRows(), null);
+        return new Page<>(unreadableRows.listUnreadableRows(), null);
     }
 }

@@ -33,49 +33,49 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class Authentication {
 
-    private static final String ACTOR = "X-Convoy-Actor";
-    private static final String ORIGIN = "Origin";
-    private static final String BEARER = "bearer ";
-    private static final String FEED = "/api/v1/calendar/feed.ics";
+    private static final String ACTOR_HEADER = "X-Convoy-Actor";
+    private static final String ORIGIN_HEADER = "Origin";
+    private static final String BEARER_PREFIX = "bearer ";
+    private static final String CALENDAR_FEED_PATH = "/api/v1/calendar/feed.ics";
 
-    private final TokenHolders holders;
-    private final UnknownTokenLimiter unknown;
-    private final ClusterPlaces places;
+    private final TokenHolders tokenHolders;
+    private final UnknownTokenLimiter unknownTokens;
+    private final ClusterScopeResolver scopeResolver;
     private final CallerIdentity caller;
-    private final boolean required;
+    private final boolean isTokenRequired;
 
-    Authentication(TokenHolders holders, UnknownTokenLimiter unknown, ClusterPlaces places, CallerIdentity caller) {
-        this.holders = holders;
-        this.unknown = unknown;
-        this.places = places;
+    Authentication(TokenHolders tokenHolders, UnknownTokenLimiter unknownTokens, ClusterScopeResolver scopeResolver, CallerIdentity caller) {
+        this.tokenHolders = tokenHolders;
+        this.unknownTokens = unknownTokens;
+        this.scopeResolver = scopeResolver;
         this.caller = caller;
-        this.required = holders.isTokenRequired();
+        this.isTokenRequired = tokenHolders.isTokenRequired();
     }
 
     /** Returns whether every caller needs a token. */
-    boolean isConfigured() {
-        return required;
+    boolean requiresToken() {
+        return isTokenRequired;
     }
 
     /** Identifies the caller. Returns the error response if the request is rejected, or null to let it continue. */
     @ServerRequestFilter(preMatching = true)
     @Nullable
-    Response identify(ContainerRequestContext request) {
+    Response identifyCaller(ContainerRequestContext request) {
         String path = request.getUriInfo().getPath();
-        Response refusal = required ? null : byWord(request, path);
-        return refusal == null && path.startsWith("/api/") ? byToken(request, path) : refusal;
+        Response refusal = isTokenRequired ? null : identifyByActorHeader(request, path);
+        return refusal == null && path.startsWith("/api/") ? identifyByToken(request, path) : refusal;
     }
 
-    private @Nullable Response byToken(ContainerRequestContext request, String path) {
-        String token = token(request, path);
-        Optional<TokenHolder> holder = holders.findInFile(token);
-        Optional<TokenText> made = TokenText.parse(token);
+    private @Nullable Response identifyByToken(ContainerRequestContext request, String path) {
+        String token = extractToken(request, path);
+        Optional<TokenHolder> holder = tokenHolders.findInFile(token);
+        Optional<TokenText> issuedToken = TokenText.parse(token);
         if (holder.isPresent()) {
-            caller.is(holder.get());
-        } else if (made.isPresent()) {
-            caller.presents(made.get());
-        } else if (required || token.startsWith(TokenText.PREFIX)) {
-            return token.isEmpty() ? nobody(path) : unknown(path);
+            caller.authenticateAs(holder.get());
+        } else if (issuedToken.isPresent()) {
+            caller.setPendingToken(issuedToken.get());
+        } else if (isTokenRequired || token.startsWith(TokenText.PREFIX)) {
+            return token.isEmpty() ? unauthorized(path) : rejectUnknownToken(path);
         }
         return null;
     }
@@ -84,30 +84,30 @@ public class Authentication {
      * Returns the request's token, or an empty string. The calendar feed also accepts it as a query parameter, because
      * calendar applications can send only a URL.
      */
-    private static String token(ContainerRequestContext request, String path) {
-        String token = bearer(request.getHeaderString(HttpHeaders.AUTHORIZATION));
-        return token.isEmpty() && path.equals(FEED)
+    private static String extractToken(ContainerRequestContext request, String path) {
+        String token = parseBearerToken(request.getHeaderString(HttpHeaders.AUTHORIZATION));
+        return token.isEmpty() && path.equals(CALENDAR_FEED_PATH)
                 ? Optional.ofNullable(request.getUriInfo().getQueryParameters().getFirst("token"))
                         .orElse("")
                 : token;
     }
 
-    private static Response nobody(String path) {
-        Response problem = Problems.of(401, "Send 'Authorization: Bearer' with a token of this Convoy", path);
+    private static Response unauthorized(String path) {
+        Response problem = ProblemResponses.of(401, "Send 'Authorization: Bearer' with a token of this Convoy", path);
         return Response.fromResponse(problem)
                 .header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
                 .build();
     }
 
     /** Returns the response to an unknown token: 401, or 429 after too many unknown tokens from the same address. */
-    Response unknown(String path) {
-        return unknown.recordFailedAttempt(caller.address()).map(wait -> tooMany(path, wait)).orElseGet(() -> nobody(path));
+    Response rejectUnknownToken(String path) {
+        return unknownTokens.recordFailedAttempt(caller.address()).map(retryAfter -> tooManyRequests(path, retryAfter)).orElseGet(() -> unauthorized(path));
     }
 
-    private static Response tooMany(String path, Duration wait) {
-        Response problem = Problems.of(429, "Too many unknown tokens were sent from your address: wait a minute", path);
+    private static Response tooManyRequests(String path, Duration retryAfter) {
+        Response problem = ProblemResponses.of(429, "Too many unknown tokens were sent from your address: wait a minute", path);
         return Response.fromResponse(problem)
-                .header(HttpHeaders.RETRY_AFTER, wait.toSeconds())
+                .header(HttpHeaders.RETRY_AFTER, retryAfter.toSeconds())
                 .build();
     }
 
@@ -115,8 +115,8 @@ public class Authentication {
      * Returns whether the token in an {@code Authorization} header may read the whole fleet. This may query the
      * database.
      */
-    boolean seesFleet(@Nullable String authorization) {
-        return holders.findHolder(bearer(authorization))
+    boolean canReadFleet(@Nullable String authorization) {
+        return tokenHolders.findHolder(parseBearerToken(authorization))
                 .filter(holder -> holder.grants().allows(Permission.FLEET_READ, FleetLocation.FLEET))
                 .isPresent();
     }
@@ -125,55 +125,55 @@ public class Authentication {
      * Returns whether a request that has passed only {@link RequestGate} certainly has the permission for every
      * cluster. Returns false if the decision needs the database, or if the request would be rejected.
      */
-    public boolean allowsAtOnce(HttpServerRequest request, Permission permission) {
-        String actor = request.getHeader(ACTOR);
-        if (request.getHeader(ORIGIN) != null || (actor != null && !ActorNames.isValid(actor))) {
+    public boolean isAllowedWithoutLookup(HttpServerRequest request, Permission permission) {
+        String actor = request.getHeader(ACTOR_HEADER);
+        if (request.getHeader(ORIGIN_HEADER) != null || (actor != null && !ActorNames.isValid(actor))) {
             return false;
         }
-        String token = bearer(request.getHeader(HttpHeaders.AUTHORIZATION));
+        String token = parseBearerToken(request.getHeader(HttpHeaders.AUTHORIZATION));
         return token.isEmpty()
-                ? !required
-                : holders.findInFile(token)
+                ? !isTokenRequired
+                : tokenHolders.findInFile(token)
                         .filter(holder -> holder.grants().allows(permission, FleetLocation.FLEET))
                         .isPresent();
     }
 
     /** Returns whether the request's token has the permission for one cluster. This may query the database. */
     @Transactional
-    public boolean allows(HttpServerRequest request, Permission permission, ClusterName cluster) {
-        String token = bearer(request.getHeader(HttpHeaders.AUTHORIZATION));
-        return request.getHeader(ORIGIN) == null
-                && holders.findInFile(token)
+    public boolean isAllowedForCluster(HttpServerRequest request, Permission permission, ClusterName cluster) {
+        String token = parseBearerToken(request.getHeader(HttpHeaders.AUTHORIZATION));
+        return request.getHeader(ORIGIN_HEADER) == null
+                && tokenHolders.findInFile(token)
                         .or(() -> TokenText.parse(token)
-                                .flatMap(made -> unknown.findHolder(
-                                        made, request.remoteAddress().hostAddress())))
+                                .flatMap(issuedToken -> unknownTokens.findHolder(
+                                        issuedToken, request.remoteAddress().hostAddress())))
                         .map(TokenHolder::grants)
                         .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
-                                || places.of(cluster)
+                                || scopeResolver.findScopes(cluster)
                                         .filter(place -> grants.allows(permission, place))
                                         .isPresent())
                         .isPresent();
     }
 
-    private static String bearer(@Nullable String authorization) {
+    private static String parseBearerToken(@Nullable String authorization) {
         return Optional.ofNullable(authorization)
-                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-                .map(header -> header.substring(BEARER.length()).strip())
+                .filter(header -> header.regionMatches(true, 0, BEARER_PREFIX, 0, BEARER_PREFIX.length()))
+                .map(header -> header.substring(BEARER_PREFIX.length()).strip())
                 .orElse("");
     }
 
-    private @Nullable Response byWord(ContainerRequestContext request, String path) {
+    private @Nullable Response identifyByActorHeader(ContainerRequestContext request, String path) {
         // The authority comes from the URI, because HTTP/2 has no Host header.
         String authority = request.getUriInfo().getRequestUri().getRawAuthority();
-        if (!Loopback.isNamed(authority) || !Loopback.isOwnOrigin(request.getHeaderString(ORIGIN), authority)) {
-            return Problems.of(403, "Without a tokens file Convoy answers only requests from this machine", path);
+        if (!Loopback.isLoopbackAuthority(authority) || !Loopback.isSameOrigin(request.getHeaderString(ORIGIN_HEADER), authority)) {
+            return ProblemResponses.of(403, "Without a tokens file Convoy answers only requests from this machine", path);
         }
-        String name = request.getHeaderString(ACTOR);
-        if (name != null && !ActorNames.isValid(name)) {
-            return Problems.of(400, ACTOR + " is made of " + ActorNames.SYNTAX_DESCRIPTION, path);
+        String actorName = request.getHeaderString(ACTOR_HEADER);
+        if (actorName != null && !ActorNames.isValid(actorName)) {
+            return ProblemResponses.of(400, ACTOR_HEADER + " is made of " + ActorNames.SYNTAX_DESCRIPTION, path);
         }
-        if (name != null) {
-            caller.is(new TokenHolder(new Actor(name), Grants.EVERYTHING));
+        if (actorName != null) {
+            caller.authenticateAs(new TokenHolder(new Actor(actorName), Grants.EVERYTHING));
         }
         return null;
     }

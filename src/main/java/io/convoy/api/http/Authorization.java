@@ -26,64 +26,64 @@ import org.jspecify.annotations.Nullable;
 class Authorization {
 
     /** The path prefix of the console, which has already identified the caller by the session. */
-    private static final String PAGES = "/ui";
+    private static final String CONSOLE_PREFIX = "/ui";
 
-    private final UnknownTokenLimiter tokens;
+    private final UnknownTokenLimiter unknownTokens;
     private final Authentication authentication;
     private final CallerIdentity caller;
-    private final NamedPlaces places;
-    private final DeniedCallAuditor refused;
+    private final RequestScopeResolver scopeResolver;
+    private final DeniedCallAuditor refusedCalls;
 
     Authorization(
-            UnknownTokenLimiter tokens,
+            UnknownTokenLimiter unknownTokens,
             Authentication authentication,
             CallerIdentity caller,
-            NamedPlaces places,
-            DeniedCallAuditor refused) {
-        this.tokens = tokens;
+            RequestScopeResolver scopeResolver,
+            DeniedCallAuditor refusedCalls) {
+        this.unknownTokens = unknownTokens;
         this.authentication = authentication;
         this.caller = caller;
-        this.places = places;
-        this.refused = refused;
+        this.scopeResolver = scopeResolver;
+        this.refusedCalls = refusedCalls;
     }
 
     @ServerRequestFilter(priority = Priorities.AUTHORIZATION)
     @Nullable
-    Response check(ContainerRequestContext request, ResourceInfo resource) {
+    Response authorizeRequest(ContainerRequestContext request, ResourceInfo resource) {
         UriInfo uri = request.getUriInfo();
-        boolean page = uri.getPath().startsWith(PAGES);
-        if (!page && !uri.getPath().startsWith("/api/")) {
+        boolean isConsolePage = uri.getPath().startsWith(CONSOLE_PREFIX);
+        if (!isConsolePage && !uri.getPath().startsWith("/api/")) {
             return null;
         }
-        if (page ? authentication.isConfigured() && !caller.isKnown() : !isKnown()) {
-            return authentication.unknown(uri.getPath());
+        if (isConsolePage ? authentication.requiresToken() && !caller.isAuthenticated() : !resolvePendingToken()) {
+            return authentication.rejectUnknownToken(uri.getPath());
         }
-        Needs needs = resource.getResourceMethod().getAnnotation(Needs.class);
+        RequiresPermission needs = resource.getResourceMethod().getAnnotation(RequiresPermission.class);
         Permission permission = needs == null ? Permission.TOKEN_MANAGE : needs.value();
         try {
-            check(permission, needs != null && needs.anywhere(), uri);
-        } catch (Forbidden | Refusal refusal) {
-            refused.recordDenial(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
+            requirePermission(permission, needs != null && needs.anywhere(), uri);
+        } catch (MissingPermissionException | Refusal refusal) {
+            refusedCalls.recordDenial(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
             throw refusal;
         }
         return null;
     }
 
-    private boolean isKnown() {
-        Optional<TokenText> presented = caller.presented();
-        Optional<TokenHolder> holder = presented.flatMap(token -> tokens.findHolder(token, caller.address()));
-        holder.ifPresent(caller::is);
-        return presented.isEmpty() || holder.isPresent();
+    private boolean resolvePendingToken() {
+        Optional<TokenText> pendingToken = caller.pendingToken();
+        Optional<TokenHolder> holder = pendingToken.flatMap(token -> unknownTokens.findHolder(token, caller.address()));
+        holder.ifPresent(caller::authenticateAs);
+        return pendingToken.isEmpty() || holder.isPresent();
     }
 
-    private void check(Permission permission, boolean anywhere, UriInfo uri) {
+    private void requirePermission(Permission permission, boolean acceptsAnyScope, UriInfo uri) {
         Grants grants = caller.grants();
         List<Scope> scopes = grants.findScopes(permission);
-        boolean allowed = anywhere
+        boolean isAllowed = acceptsAnyScope
                 ? !scopes.isEmpty()
-                : grants.allows(permission, FleetLocation.FLEET) || grants.allows(permission, places.of(uri, grants));
-        if (!allowed) {
-            throw new Forbidden(
+                : grants.allows(permission, FleetLocation.FLEET) || grants.allows(permission, scopeResolver.resolveScopes(uri, grants));
+        if (!isAllowed) {
+            throw new MissingPermissionException(
                     permission,
                     "You may not " + permission.description() + (scopes.isEmpty() ? "" : " here, only in " + scopes)
                             + ": ask an administrator for a role that allows " + permission);

@@ -1,6 +1,6 @@
 package io.convoy.api.http;
 
-import io.convoy.api.http.RequestGate.Objection;
+import io.convoy.api.http.RequestGate.EarlyRejection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyLimit {
 
-    static final int MOST_BYTES = 16 * 1024;
+    static final int MAX_BYTES = 16 * 1024;
 
     /** The size above which a body counts as large. An inventory of this size has a few thousand clusters. */
-    private static final int LARGE = 1024 * 1024;
+    private static final int LARGE_BODY_BYTES = 1024 * 1024;
 
-    private static final List<String> DOCUMENTS = List.of(
+    private static final List<String> UNLIMITED_PATHS = List.of(
             "/api/v1/inventory/imports", "/api/v1/program", "/ui/program/change", "/ui/settings/import", "/ui/bulk");
 
     private BodyLimit() {}
@@ -28,33 +28,33 @@ final class BodyLimit {
      * @param contentLength the {@code Content-Length} header, if present
      * @param transferEncoding the {@code Transfer-Encoding} header, if present
      */
-    static Optional<Objection> objection(String path, @Nullable String length, @Nullable String encoding) {
-        if (DOCUMENTS.stream().anyMatch(path::startsWith)) {
+    static Optional<EarlyRejection> findRejection(String path, @Nullable String contentLength, @Nullable String transferEncoding) {
+        if (UNLIMITED_PATHS.stream().anyMatch(path::startsWith)) {
             return Optional.empty();
         }
-        if (encoding != null) {
-            return Optional.of(new Objection(
+        if (transferEncoding != null) {
+            return Optional.of(new EarlyRejection(
                     411, "Length Required", "Send the header Content-Length: only documents may come in pieces"));
         }
-        return length == null || isShort(length)
+        return contentLength == null || isWithinLimit(contentLength)
                 ? Optional.empty()
-                : Optional.of(new Objection(
+                : Optional.of(new EarlyRejection(
                         413,
                         "Content Too Large",
-                        "The body has " + length + " bytes; at most " + MOST_BYTES + " are read"));
+                        "The body has " + contentLength + " bytes; at most " + MAX_BYTES + " are read"));
     }
 
     /** Returns whether the body may need so much memory that only one such body is read at a time. */
-    static boolean isLarge(@Nullable String length, @Nullable String encoding) {
-        return encoding != null || (length != null && !isShort(length, LARGE));
+    static boolean isLarge(@Nullable String contentLength, @Nullable String transferEncoding) {
+        return transferEncoding != null || (contentLength != null && !isWithinLimit(contentLength, LARGE_BODY_BYTES));
     }
 
-    private static boolean isShort(String length) {
-        return isShort(length, MOST_BYTES);
+    private static boolean isWithinLimit(String contentLength) {
+        return isWithinLimit(contentLength, MAX_BYTES);
     }
 
-    private static boolean isShort(String length, int most) {
+    private static boolean isWithinLimit(String contentLength, int maxBytes) {
         // The HTTP server has already rejected lengths that are not numbers.
-        return length.length() < 10 && Integer.parseInt(length) <= most;
+        return contentLength.length() < 10 && Integer.parseInt(contentLength) <= maxBytes;
     }
 }

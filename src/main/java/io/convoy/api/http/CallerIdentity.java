@@ -13,8 +13,8 @@ import java.util.Optional;
 public class CallerIdentity {
 
     private TokenHolder holder = new TokenHolder(new Actor("local"), Grants.EVERYTHING);
-    private Optional<TokenText> presented = Optional.empty();
-    private boolean known;
+    private Optional<TokenText> pendingToken = Optional.empty();
+    private boolean isAuthenticated;
 
     private final CurrentVertxRequest request;
 
@@ -39,23 +39,23 @@ public class CallerIdentity {
     }
 
     /** Records the identity of the caller after authentication. */
-    public void is(TokenHolder found) {
-        holder = found;
-        presented = Optional.empty();
-        known = true;
+    public void authenticateAs(TokenHolder authenticatedHolder) {
+        holder = authenticatedHolder;
+        pendingToken = Optional.empty();
+        isAuthenticated = true;
     }
 
     /** Returns whether the caller has been authenticated. An unauthenticated caller is treated as the local user. */
-    public boolean isKnown() {
-        return known;
+    public boolean isAuthenticated() {
+        return isAuthenticated;
     }
 
     /** Stores a token whose owner has not been looked up yet. */
-    void presents(TokenText token) {
-        presented = Optional.of(token);
+    void setPendingToken(TokenText token) {
+        pendingToken = Optional.of(token);
     }
 
-    Optional<TokenText> presented() {
-        return presented;
+    Optional<TokenText> pendingToken() {
+        return pendingToken;
     }
 }

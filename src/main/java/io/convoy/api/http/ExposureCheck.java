@@ -19,8 +19,8 @@ class ExposureCheck {
         this.host = host;
     }
 
-    void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent start) {
-        if (!authentication.isConfigured() && !Loopback.isAddress(host)) {
+    void requireTokensOrLoopback(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event) {
+        if (!authentication.requiresToken() && !Loopback.isLoopbackAddress(host)) {
             throw new IllegalStateException("Convoy would listen on " + host
                     + " without checking who calls it: name a tokens file in convoy.tokens.file (CONVOY_TOKENS_FILE),"
                     + " or listen on 127.0.0.1");

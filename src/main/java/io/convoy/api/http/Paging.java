@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record Paging(int limit, Optional<String> after) {
 
-    static final int USUAL = 100;
-    static final int MOST = 1000;
+    static final int DEFAULT_LIMIT = 100;
+    static final int MAX_LIMIT = 1000;
 
     public static Paging of(@Nullable String limit, @Nullable String after) {
         return new Paging(
-                Optional.ofNullable(limit).map(Paging::parse).orElse(USUAL),
+                Optional.ofNullable(limit).map(Paging::parseLimit).orElse(DEFAULT_LIMIT),
                 Optional.ofNullable(after).filter(key -> !key.isEmpty()));
     }
 
-    private static int parse(String limit) {
-        if (!limit.matches("\\d{1,4}") || Integer.parseInt(limit) < 1 || Integer.parseInt(limit) > MOST) {
-            throw Refusal.invalidAt("", "limit is a number from 1 to " + MOST);
+    private static int parseLimit(String limit) {
+        if (!limit.matches("\\d{1,4}") || Integer.parseInt(limit) < 1 || Integer.parseInt(limit) > MAX_LIMIT) {
+            throw Refusal.invalidAt("", "limit is a number from 1 to " + MAX_LIMIT);
         }
         return Integer.parseInt(limit);
     }
@@ -33,22 +33,22 @@ public record Paging(int limit, Optional<String> after) {
      * Returns the requested page of a list whose items have unique keys. Rejects the request if {@code after} is not
      * one of the keys.
      */
-    public <T> Page<T> of(List<T> all, Function<T, String> key) {
-        int start = after.map(seen -> indexAfter(all, key, seen)).orElse(0);
-        int end = Math.min(all.size(), start + limit);
-        List<T> items = all.subList(start, end);
-        return new Page<>(items, end < all.size() && end > start ? key.apply(all.get(end - 1)) : null);
+    public <T> Page<T> selectPage(List<T> allItems, Function<T, String> keyOf) {
+        int start = after.map(lastKey -> indexAfter(allItems, keyOf, lastKey)).orElse(0);
+        int end = Math.min(allItems.size(), start + limit);
+        List<T> items = allItems.subList(start, end);
+        return new Page<>(items, end < allItems.size() && end > start ? keyOf.apply(allItems.get(end - 1)) : null);
     }
 
-    private static <T> int indexAfter(List<T> all, Function<T, String> key, String seen) {
-        for (int i = 0; i < all.size(); i++) {
-            if (key.apply(all.get(i)).equals(seen)) {
+    private static <T> int indexAfter(List<T> allItems, Function<T, String> keyOf, String lastKey) {
+        for (int i = 0; i < allItems.size(); i++) {
+            if (keyOf.apply(allItems.get(i)).equals(lastKey)) {
                 return i + 1;
             }
         }
         throw Refusal.invalidAt(
                 "",
-                "after: '" + seen + "' is not in this list, or no longer: leave out 'after' to start from the"
+                "after: '" + lastKey + "' is not in this list, or no longer: leave out 'after' to start from the"
                         + " beginning");
     }
 }

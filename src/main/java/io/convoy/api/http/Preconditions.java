@@ -16,7 +16,7 @@ public record Preconditions(
         @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
         @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
 
-    public static EntityTag tag(long version) {
+    public static EntityTag toEtag(long version) {
         return new EntityTag(String.valueOf(version));
     }
 
@@ -26,21 +26,21 @@ public record Preconditions(
      *
      * @param currentVersion the stored version, or 0 if there is none
      */
-    public Optional<Long> over(long present, boolean isRequired) {
+    public Optional<Long> resolveExpectedVersion(long currentVersion, boolean isRequired) {
         if (ifMatch != null) {
-            boolean matches = present > 0
+            boolean matches = currentVersion > 0
                     && Arrays.stream(ifMatch.split(","))
                             .map(String::strip)
-                            .anyMatch(tag -> tag.equals("*") || tag.equals('"' + String.valueOf(present) + '"'));
-            return Optional.of(matches ? present : -1);
+                            .anyMatch(tag -> tag.equals("*") || tag.equals('"' + String.valueOf(currentVersion) + '"'));
+            return Optional.of(matches ? currentVersion : -1);
         }
-        Optional<Long> first = Optional.ofNullable(ifNoneMatch)
+        Optional<Long> initialVersion = Optional.ofNullable(ifNoneMatch)
                 .filter(tag -> tag.strip().equals("*"))
                 .map(tag -> 0L);
-        if (first.isEmpty() && isRequired) {
+        if (initialVersion.isEmpty() && isRequired) {
             throw Refusal.preconditionRequired(
                     "Say which version is replaced: If-Match with the ETag that GET has answered, or If-None-Match: * for the first one");
         }
-        return first;
+        return initialVersion;
     }
 }

@@ -26,79 +26,79 @@ class ProblemMapper {
 
     private static final Logger LOG = Logger.getLogger(ProblemMapper.class);
 
-    private static final Duration DATABASE_AGAIN_AFTER = Duration.ofSeconds(5);
+    private static final Duration DATABASE_RETRY_AFTER = Duration.ofSeconds(5);
 
-    private final ServedForms forms;
+    private final RestEndpointIndex endpoints;
 
-    ProblemMapper(ServedForms forms) {
-        this.forms = forms;
+    ProblemMapper(RestEndpointIndex endpoints) {
+        this.endpoints = endpoints;
     }
 
     @ServerExceptionMapper
-    Response refused(Refusal refusal, UriInfo uri) {
-        return Problems.of(refusal, uri.getPath());
+    Response mapRefusal(Refusal refusal, UriInfo uri) {
+        return ProblemResponses.of(refusal, uri.getPath());
     }
 
     @ServerExceptionMapper
-    Response forbidden(Forbidden forbidden, UriInfo uri) {
-        return Problems.of(forbidden, uri.getPath());
+    Response mapMissingPermission(MissingPermissionException exception, UriInfo uri) {
+        return ProblemResponses.of(exception, uri.getPath());
     }
 
     @ServerExceptionMapper
-    Response unreadable(MismatchedInputException mismatch, UriInfo uri) {
-        return malformed(mismatch, uri);
+    Response mapMismatchedInput(MismatchedInputException mismatch, UriInfo uri) {
+        return toMalformedJsonResponse(mismatch, uri);
     }
 
     @ServerExceptionMapper
-    Response notFound(NotFoundException nothing, UriInfo uri) {
-        return Problems.of(404, "There is nothing at " + uri.getPath(), uri.getPath());
+    Response mapNotFound(NotFoundException exception, UriInfo uri) {
+        return ProblemResponses.of(404, "There is nothing at " + uri.getPath(), uri.getPath());
     }
 
     @ServerExceptionMapper
-    Response http(WebApplicationException failure, UriInfo uri, Request request) {
-        Response answer = failure.getResponse();
-        if (failure.getCause() instanceof JsonProcessingException json) {
-            return malformed(json, uri);
+    Response mapHttpException(WebApplicationException failure, UriInfo uri, Request request) {
+        Response response = failure.getResponse();
+        if (failure.getCause() instanceof JsonProcessingException jsonError) {
+            return toMalformedJsonResponse(jsonError, uri);
         }
-        if (answer.getStatus() < 400) {
-            return answer;
+        if (response.getStatus() < 400) {
+            return response;
         }
-        String detail = detail(answer, uri.getPath(), request.getMethod());
-        Response problem = Problems.of(answer.getStatus(), detail, uri.getPath());
-        return answer.getStatus() == 405
+        String detail = describeStatus(response, uri.getPath(), request.getMethod());
+        Response problem = ProblemResponses.of(response.getStatus(), detail, uri.getPath());
+        return response.getStatus() == 405
                 ? Response.fromResponse(problem)
-                        .header(HttpHeaders.ALLOW, forms.methods(uri.getPath()))
+                        .header(HttpHeaders.ALLOW, endpoints.describeAllowedMethods(uri.getPath()))
                         .build()
                 : problem;
     }
 
-    private String detail(Response answer, String path, String method) {
-        return switch (answer.getStatus()) {
-            case 405 -> "This path does not know " + method + ", but " + forms.methods(path);
+    private String describeStatus(Response response, String path, String method) {
+        return switch (response.getStatus()) {
+            case 405 -> "This path does not know " + method + ", but " + endpoints.describeAllowedMethods(path);
             case 406 ->
-                "None of the types in the Accept header is available here. Available: " + forms.answered(path, method);
-            case 415 -> "The body's Content-Type is not supported here: send " + forms.read(path, method);
-            default -> answer.getStatusInfo().getReasonPhrase();
+                "None of the types in the Accept header is available here. Available: " + endpoints.describeProducedTypes(path, method);
+            case 415 -> "The body's Content-Type is not supported here: send " + endpoints.describeConsumedTypes(path, method);
+            default -> response.getStatusInfo().getReasonPhrase();
         };
     }
 
-    private static Response malformed(JsonProcessingException json, UriInfo uri) {
+    private static Response toMalformedJsonResponse(JsonProcessingException jsonError, UriInfo uri) {
         String detail = "The body is not the JSON that is expected here";
-        Problem problem = json instanceof UnrecognizedPropertyException unknown
-                ? JsonErrorTranslator.toProblem(json, unknownKey(unknown))
-                : JsonErrorTranslator.toProblem(json);
-        return Problems.of(400, detail, uri.getPath(), List.of(problem));
+        Problem problem = jsonError instanceof UnrecognizedPropertyException unknownProperty
+                ? JsonErrorTranslator.toProblem(jsonError, describeUnknownKey(unknownProperty))
+                : JsonErrorTranslator.toProblem(jsonError);
+        return ProblemResponses.of(400, detail, uri.getPath(), List.of(problem));
     }
 
-    private static String unknownKey(UnrecognizedPropertyException unknown) {
-        List<String> known = unknown.getKnownPropertyIds().stream()
+    private static String describeUnknownKey(UnrecognizedPropertyException unknownProperty) {
+        List<String> knownKeys = unknownProperty.getKnownPropertyIds().stream()
                 .map(String::valueOf)
                 .sorted()
                 .toList();
-        return "Unknown key '" + unknown.getPropertyName() + "': "
-                + NearestWord.find(unknown.getPropertyName(), known)
-                        .map(near -> "did you mean '" + near + "'?")
-                        .orElse("known here are " + String.join(", ", known));
+        return "Unknown key '" + unknownProperty.getPropertyName() + "': "
+                + NearestWord.find(unknownProperty.getPropertyName(), knownKeys)
+                        .map(suggestion -> "did you mean '" + suggestion + "'?")
+                        .orElse("known here are " + String.join(", ", knownKeys));
     }
 
     /**
@@ -106,40 +106,40 @@ class ProblemMapper {
      * no action, so it is logged at debug level only.
      */
     @ServerExceptionMapper
-    Response left(ClosedChannelException closed, UriInfo uri) {
-        LOG.debugf(closed, "The connection closed while %s was answered", uri.getPath());
-        return Problems.of(503, "The connection was closed before the answer was complete", uri.getPath());
+    Response mapClosedConnection(ClosedChannelException exception, UriInfo uri) {
+        LOG.debugf(exception, "The connection closed while %s was answered", uri.getPath());
+        return ProblemResponses.of(503, "The connection was closed before the answer was complete", uri.getPath());
     }
 
     @ServerExceptionMapper
-    Response unexpected(Exception failure, UriInfo uri) {
+    Response mapUnexpectedFailure(Exception failure, UriInfo uri) {
         if (DatabaseFailure.findIn(failure).isPresent()) {
-            return databaseAway(failure, uri);
+            return toDatabaseUnavailableResponse(failure, uri);
         }
         if (DatabaseFailure.isUnstorable(failure)) {
-            return Problems.of(
+            return ProblemResponses.of(
                     422,
                     "A text holds the character U+0000, or a time or number is beyond what can be stored; nothing was"
                             + " changed",
                     uri.getPath());
         }
-        String id = UUID.randomUUID().toString();
-        LOG.errorf(failure, "Answering %s failed; the client received error id %s", uri.getPath(), id);
-        String detail = "Convoy failed to answer. See its log for error " + id;
-        return Problems.of(500, detail, uri.getPath());
+        String errorId = UUID.randomUUID().toString();
+        LOG.errorf(failure, "Answering %s failed; the client received error id %s", uri.getPath(), errorId);
+        String detail = "Convoy failed to answer. See its log for error " + errorId;
+        return ProblemResponses.of(500, detail, uri.getPath());
     }
 
     /**
      * Returns a 503 response. The request is logged at debug level only, because the outage itself is logged elsewhere
      * and polling clients would flood the log.
      */
-    private static Response databaseAway(Exception failure, UriInfo uri) {
+    private static Response toDatabaseUnavailableResponse(Exception failure, UriInfo uri) {
         LOG.debugf(failure, "Answering %s failed because the database does not work", uri.getPath());
         String detail =
                 "Convoy's database does not work, see GET /q/health/ready. Your request may or may not have been"
                         + " carried out: check when the database works again";
-        return Response.fromResponse(Problems.of(503, detail, uri.getPath()))
-                .header(HttpHeaders.RETRY_AFTER, DATABASE_AGAIN_AFTER.toSeconds())
+        return Response.fromResponse(ProblemResponses.of(503, detail, uri.getPath()))
+                .header(HttpHeaders.RETRY_AFTER, DATABASE_RETRY_AFTER.toSeconds())
                 .build();
     }
 }

@@ -23,50 +23,50 @@ import org.jspecify.annotations.Nullable;
 class RequestGate {
 
     /** The priority that makes this filter run before all others. */
-    private static final int FIRST = 1_000;
+    private static final int FILTER_PRIORITY = 1_000;
 
     /** Matches percent-encoded control characters. They could forge log lines, and PostgreSQL cannot store U+0000. */
-    private static final Pattern CONTROL = Pattern.compile("%[01][0-9a-fA-F]|%7[fF]");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("%[01][0-9a-fA-F]|%7[fF]");
 
     /** The time after which a large body no longer blocks others, in case the end of its request was missed. */
-    private static final long LONGEST_READING = Duration.ofMinutes(5).toNanos();
+    private static final long LARGE_BODY_TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
 
-    private static final String FIGURES = "/q/metrics";
+    private static final String METRICS_PATH = "/q/metrics";
 
     private final Authentication authentication;
-    private final ServedForms forms;
+    private final RestEndpointIndex endpoints;
 
     /** The {@link System#nanoTime} at which the current large body was admitted, or 0 if none is being read. */
-    private final AtomicLong large = new AtomicLong();
+    private final AtomicLong largeBodyStartNanos = new AtomicLong();
 
-    RequestGate(Authentication authentication, ServedForms forms) {
-        this.forms = forms;
+    RequestGate(Authentication authentication, RestEndpointIndex endpoints) {
+        this.endpoints = endpoints;
         this.authentication = authentication;
     }
 
     /** The status and text of the response with which the gate rejects a request. */
-    record Objection(int status, String title, String detail) {}
+    record EarlyRejection(int status, String title, String detail) {}
 
-    void install(@Observes Filters filters) {
-        filters.register(this::check, FIRST);
+    void registerFilter(@Observes Filters filters) {
+        filters.register(this::checkRequest, FILTER_PRIORITY);
     }
 
-    private void check(RoutingContext context) {
+    private void checkRequest(RoutingContext context) {
         HttpServerRequest request = context.request();
-        String authority = authority(request);
+        String authority = readAuthority(request);
         acceptAbsentBody(context);
-        Optional<Objection> objection = objection(request.uri(), request.getHeader("Accept"), authority)
-                .or(() -> BodyLimit.objection(
+        Optional<EarlyRejection> rejection = findMalformedRequest(request.uri(), request.getHeader("Accept"), authority)
+                .or(() -> BodyLimit.findRejection(
                         context.normalizedPath(),
                         request.getHeader("Content-Length"),
                         request.getHeader("Transfer-Encoding")))
-                .or(() -> authentication.isConfigured() ? Optional.empty() : foreign(authority));
-        if (objection.isPresent()) {
-            answer(context, objection.get());
-        } else if (authentication.isConfigured() && context.normalizedPath().startsWith(FIGURES)) {
-            letIn(context, request.getHeader("Authorization"));
+                .or(() -> authentication.requiresToken() ? Optional.empty() : rejectNonLoopback(authority));
+        if (rejection.isPresent()) {
+            sendRejection(context, rejection.get());
+        } else if (authentication.requiresToken() && context.normalizedPath().startsWith(METRICS_PATH)) {
+            authorizeMetricsRequest(context, request.getHeader("Authorization"));
         } else if (BodyLimit.isLarge(request.getHeader("Content-Length"), request.getHeader("Transfer-Encoding"))) {
-            oneByOne(context);
+            admitLargeBody(context);
         } else {
             context.next();
         }
@@ -83,39 +83,39 @@ class RequestGate {
         if (!hasBody
                 && request.method().name().equals("POST")
                 && context.normalizedPath().startsWith("/api/")
-                && forms.read(context.normalizedPath(), "POST").equals(MediaType.APPLICATION_JSON)) {
+                && endpoints.describeConsumedTypes(context.normalizedPath(), "POST").equals(MediaType.APPLICATION_JSON)) {
             request.headers().set("Content-Type", MediaType.APPLICATION_JSON);
         }
     }
 
     /** Admits one large body at a time, because each may take two fifths of the memory. Others get 503. */
-    private void oneByOne(RoutingContext context) {
+    private void admitLargeBody(RoutingContext context) {
         long now = System.nanoTime() | 1;
-        long other = large.get();
-        if ((other == 0 || now - other > LONGEST_READING) && large.compareAndSet(other, now)) {
-            context.addEndHandler(ended -> large.compareAndSet(now, 0));
+        long activeStartNanos = largeBodyStartNanos.get();
+        if ((activeStartNanos == 0 || now - activeStartNanos > LARGE_BODY_TIMEOUT_NANOS) && largeBodyStartNanos.compareAndSet(activeStartNanos, now)) {
+            context.addEndHandler(result -> largeBodyStartNanos.compareAndSet(now, 0));
             context.next();
         } else {
             context.response().putHeader("Retry-After", "5");
-            answer(
+            sendRejection(
                     context,
-                    new Objection(
+                    new EarlyRejection(
                             503, "Service Unavailable", "Convoy is reading another large file: try again in a moment"));
         }
     }
 
     /** Requires a token that may read the whole fleet, because metrics cover all tenants. */
-    private void letIn(RoutingContext context, @Nullable String authorization) {
+    private void authorizeMetricsRequest(RoutingContext context, @Nullable String authorization) {
         context.vertx()
-                .executeBlocking(() -> authentication.seesFleet(authorization))
+                .executeBlocking(() -> authentication.canReadFleet(authorization))
                 .onFailure(context::fail)
-                .onSuccess(seen -> {
-                    if (seen) {
+                .onSuccess(isAllowed -> {
+                    if (isAllowed) {
                         context.next();
                     } else {
-                        answer(
+                        sendRejection(
                                 context,
-                                new Objection(
+                                new EarlyRejection(
                                         401,
                                         "Unauthorized",
                                         "Send 'Authorization: Bearer' with a token that may see the whole fleet"));
@@ -123,7 +123,7 @@ class RequestGate {
                 });
     }
 
-    private static @Nullable String authority(HttpServerRequest request) {
+    private static @Nullable String readAuthority(HttpServerRequest request) {
         String host = request.getHeader("Host");
         // HTTP/2 has no Host header.
         return host == null && request.authority() != null ? request.authority().toString() : host;
@@ -133,31 +133,31 @@ class RequestGate {
      * Rejects an authority that is not a loopback name. A missing one is allowed: old load balancers omit it in health
      * checks, while browsers always send it.
      */
-    private static Optional<Objection> foreign(@Nullable String authority) {
-        return authority == null || Loopback.isNamed(authority)
+    private static Optional<EarlyRejection> rejectNonLoopback(@Nullable String authority) {
+        return authority == null || Loopback.isLoopbackAuthority(authority)
                 ? Optional.empty()
-                : Optional.of(new Objection(
+                : Optional.of(new EarlyRejection(
                         403, "Forbidden", "Without a tokens file Convoy answers only requests from this machine"));
     }
 
-    static Optional<Objection> objection(String uri, @Nullable String accept, @Nullable String authority) {
-        if (CONTROL.matcher(uri).find()) {
-            return Optional.of(malformed("The address holds a control character, such as the end of a line"));
+    static Optional<EarlyRejection> findMalformedRequest(String uri, @Nullable String accept, @Nullable String authority) {
+        if (CONTROL_CHARACTER.matcher(uri).find()) {
+            return Optional.of(badRequest("The address holds a control character, such as the end of a line"));
         }
         if (authority == null && uri.startsWith("/api/")) {
-            return Optional.of(malformed("The request names no host: send the header Host"));
+            return Optional.of(badRequest("The request names no host: send the header Host"));
         }
-        return accept == null || isReadable(accept)
+        return accept == null || isValidAcceptHeader(accept)
                 ? Optional.empty()
                 : Optional.of(
-                        malformed("The header Accept cannot be read: write media types such as application/json"));
+                        badRequest("The header Accept cannot be read: write media types such as application/json"));
     }
 
-    private static Objection malformed(String detail) {
-        return new Objection(400, "Bad Request", detail);
+    private static EarlyRejection badRequest(String detail) {
+        return new EarlyRejection(400, "Bad Request", detail);
     }
 
-    private static boolean isReadable(String accept) {
+    private static boolean isValidAcceptHeader(String accept) {
         try {
             // Some clients send a lone * to accept every media type.
             return Arrays.stream(accept.split(","))
@@ -171,21 +171,21 @@ class RequestGate {
         }
     }
 
-    private static void answer(RoutingContext context, Objection objection) {
+    private static void sendRejection(RoutingContext context, EarlyRejection rejection) {
         context.response()
-                .setStatusCode(objection.status())
-                .putHeader("Content-Type", Problems.MEDIA_TYPE)
+                .setStatusCode(rejection.status())
+                .putHeader("Content-Type", ProblemResponses.MEDIA_TYPE)
                 .end(new JsonObject()
                         .put(
                                 "type",
                                 "urn:convoy:problem:"
-                                        + objection
+                                        + rejection
                                                 .title()
                                                 .toLowerCase(Locale.ROOT)
                                                 .replace(' ', '-'))
-                        .put("title", objection.title())
-                        .put("status", objection.status())
-                        .put("detail", objection.detail())
+                        .put("title", rejection.title())
+                        .put("status", rejection.status())
+                        .put("detail", rejection.detail())
                         .encode());
     }
 }

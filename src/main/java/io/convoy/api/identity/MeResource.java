@@ -1,7 +1,7 @@
 package io.convoy.api.identity;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.Scope;
@@ -41,16 +41,16 @@ class MeResource {
     public record Allowed(String permission, List<String> in) {}
 
     @GET
-    @Needs(value = Permission.ME_READ, anywhere = true)
+    @RequiresPermission(value = Permission.ME_READ, anywhere = true)
     @Operation(summary = "Your name, your roles, and what they allow you to do on which clusters")
-    public Me me() {
+    public Me getCaller() {
         Grants grants = caller.grants();
-        List<Allowed> allowed = Arrays.stream(Permission.values())
+        List<Allowed> permissions = Arrays.stream(Permission.values())
                 .map(permission -> new Allowed(
                         permission.word(),
                         grants.findScopes(permission).stream().map(Scope::value).toList()))
                 .filter(permission -> !permission.in().isEmpty())
                 .toList();
-        return new Me(caller.actor().name(), grants.words(), allowed);
+        return new Me(caller.actor().name(), grants.words(), permissions);
     }
 }

@@ -21,16 +21,16 @@ public record TokenOrder(
         @Nullable List<String> roles,
         @Nullable Instant expiresAt) {
 
-    private static final String ENVIRONMENT = "environment:";
+    private static final String ENVIRONMENT_PREFIX = "environment:";
 
-    public NewToken checked() {
-        NewToken order = NewToken.of(
+    public NewToken toValidatedToken() {
+        NewToken newToken = NewToken.of(
                 name == null ? "" : name, roles == null ? List.of() : roles, Optional.ofNullable(expiresAt));
-        order.grants().all().stream()
+        newToken.grants().all().stream()
                 .map(grant -> grant.scope().value())
-                .filter(scope -> scope.startsWith(ENVIRONMENT))
-                .forEach(scope -> checkEnvironment(scope.substring(ENVIRONMENT.length())));
-        return order;
+                .filter(scope -> scope.startsWith(ENVIRONMENT_PREFIX))
+                .forEach(scope -> checkEnvironment(scope.substring(ENVIRONMENT_PREFIX.length())));
+        return newToken;
     }
 
     /** Rejects an unknown environment, because a token scoped to it would grant access to nothing. */

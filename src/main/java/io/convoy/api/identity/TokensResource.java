@@ -1,7 +1,7 @@
 package io.convoy.api.identity;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.base.Refusal;
@@ -36,47 +36,47 @@ class TokensResource {
     }
 
     @GET
-    @Needs(Permission.TOKEN_READ)
+    @RequiresPermission(Permission.TOKEN_READ)
     @Operation(summary = "All tokens with their owners, roles and last use, but without their secrets")
-    public Page<TokenBody> list(
+    public Page<TokenBody> listTokens(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
         return Paging.of(limit, after)
-                .of(tokens.listAll().stream().map(TokenBody::of).toList(), TokenBody::id);
+                .selectPage(tokens.listAll().stream().map(TokenBody::of).toList(), TokenBody::id);
     }
 
     @POST
-    @Needs(Permission.TOKEN_MANAGE)
+    @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(summary = "Create a token. Only this answer contains its secret")
     @APIResponse(responseCode = "201", description = "A TokenBody with token")
     @APIResponse(
             responseCode = "422",
             description = "The name or role is missing, the role is unknown, or the token would already have expired")
-    public Response create(@Nullable TokenOrder order, @Context UriInfo uri) {
-        if (order == null) {
+    public Response createToken(@Nullable TokenOrder request, @Context UriInfo uri) {
+        if (request == null) {
             throw Refusal.invalidAt("", "Say who gets the token and what for: {\"name\": …, \"roles\": [\"viewer\"]}");
         }
-        Token.Issued issued = tokens.create(order.checked(), caller.actor());
+        Token.Issued issuedToken = tokens.create(request.toValidatedToken(), caller.actor());
         return Response.created(
-                        uri.getAbsolutePathBuilder().path(issued.token().id()).build())
-                .entity(TokenBody.of(issued))
+                        uri.getAbsolutePathBuilder().path(issuedToken.token().id()).build())
+                .entity(TokenBody.of(issuedToken))
                 .build();
     }
 
     @POST
     @Path("/{id}/rotate")
-    @Needs(Permission.TOKEN_MANAGE)
+    @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(summary = "Replace a token's secret. The old one stops working at once")
     @APIResponse(responseCode = "200", description = "A TokenBody with token")
-    public TokenBody rotate(@PathParam("id") String id) {
+    public TokenBody rotateToken(@PathParam("id") String id) {
         return TokenBody.of(tokens.rotate(id, caller.actor()));
     }
 
     @DELETE
     @Path("/{id}")
-    @Needs(Permission.TOKEN_MANAGE)
+    @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(summary = "Revoke a token. It stops working at once")
     @APIResponse(responseCode = "204", description = "It is revoked")
-    public void revoke(@PathParam("id") String id) {
+    public void revokeToken(@PathParam("id") String id) {
         tokens.revoke(id, caller.actor());
     }
 }

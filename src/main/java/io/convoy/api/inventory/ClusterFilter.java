@@ -37,24 +37,24 @@ public record ClusterFilter(
     public static final ClusterFilter ALL =
             new ClusterFilter(null, null, null, null, null, null, null, null, null, null, null, null);
 
-    ClusterQuery query() {
+    ClusterQuery toQuery() {
         // The region may include its provider, as lists print it: region=aws/us-east-1.
         int slash = region == null ? -1 : region.indexOf('/');
         return new ClusterQuery(
-                given(kind).map(ClusterFilter::parse),
-                given(region)
-                        .filter(place -> slash >= 0)
-                        .map(place -> place.substring(0, slash))
-                        .or(() -> given(provider)),
-                given(region).map(place -> place.substring(slash + 1)),
-                given(text));
+                nonBlank(kind).map(ClusterFilter::parseKind),
+                nonBlank(region)
+                        .filter(regionText -> slash >= 0)
+                        .map(regionText -> regionText.substring(0, slash))
+                        .or(() -> nonBlank(provider)),
+                nonBlank(region).map(regionText -> regionText.substring(slash + 1)),
+                nonBlank(text));
     }
 
-    private static Optional<String> given(@Nullable String value) {
+    private static Optional<String> nonBlank(@Nullable String value) {
         return Optional.ofNullable(value).filter(text -> !text.isBlank());
     }
 
-    private static ClusterKind parse(String kind) {
+    private static ClusterKind parseKind(String kind) {
         try {
             return ClusterKind.parse(kind);
         } catch (IllegalArgumentException e) {
@@ -65,8 +65,8 @@ public record ClusterFilter(
     /**
      * Parses {@code select}, which uses the selector syntax of waves: {@code tier=gold; region=aws/*; label:app=shop}.
      */
-    Predicate<Cluster> selection() {
-        if (given(select).isEmpty()) {
+    Predicate<Cluster> toSelectorPredicate() {
+        if (nonBlank(select).isEmpty()) {
             return cluster -> true;
         }
         try {
@@ -82,23 +82,23 @@ public record ClusterFilter(
     }
 
     /** Returns the filter on environment, tier, team, version, wave and run state. */
-    Predicate<ClusterSummary> facts() {
-        String wanted = given(state).map(RunStates::parse).orElse(null);
-        return cluster -> admits(environment, cluster.environment())
-                && admits(tier, cluster.tier())
-                && admits(team, cluster.owner().team())
-                && admits(version, cluster.version())
-                && admits(wave, cluster.wave())
-                && (wanted == null || wanted.equals(cluster.state()));
+    Predicate<ClusterSummary> toSummaryPredicate() {
+        String wantedState = nonBlank(state).map(RunStateNames::parse).orElse(null);
+        return cluster -> matchesFilter(environment, cluster.environment())
+                && matchesFilter(tier, cluster.tier())
+                && matchesFilter(team, cluster.owner().team())
+                && matchesFilter(version, cluster.version())
+                && matchesFilter(wave, cluster.wave())
+                && (wantedState == null || wantedState.equals(cluster.state()));
     }
 
-    private static boolean admits(@Nullable String wanted, @Nullable String value) {
-        return given(wanted)
+    private static boolean matchesFilter(@Nullable String filterValue, @Nullable String value) {
+        return nonBlank(filterValue)
                 .map(text -> text.equals(Objects.requireNonNullElse(value, NONE)))
                 .orElse(true);
     }
 
-    ClusterOrder order() {
-        return given(sort).map(ClusterOrder::parse).orElse(ClusterOrder.BY_NAME);
+    ClusterSortOrder sortOrder() {
+        return nonBlank(sort).map(ClusterSortOrder::parse).orElse(ClusterSortOrder.BY_NAME);
     }
 }

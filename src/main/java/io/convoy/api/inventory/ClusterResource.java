@@ -1,6 +1,6 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.identity.roles.Permission;
@@ -19,35 +19,35 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Inventory")
 class ClusterResource {
 
-    private final Clusters clusters;
-    private final FleetList fleet;
+    private final ClusterLookup clusters;
+    private final VisibleClusters clusterList;
 
-    ClusterResource(Clusters clusters, FleetList fleet) {
+    ClusterResource(ClusterLookup clusters, VisibleClusters clusterList) {
         this.clusters = clusters;
-        this.fleet = fleet;
+        this.clusterList = clusterList;
     }
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
             summary = "The clusters, by name",
             description =
                     "kind is cassandra or kafka. q searches names, tiers, versions, owners, strategies and labels. select"
                             + " takes selectors as in waves: tier=gold; region=aws/*; label:app=shop. sort is a column, such as size, or"
                             + " -size for the largest first. A filter that is - finds clusters without such a value.")
-    public Page<ClusterSummary> list(
+    public Page<ClusterSummary> listClusters(
             @BeanParam ClusterFilter filter,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).of(fleet.find(filter), ClusterSummary::name);
+        return Paging.of(limit, after).selectPage(clusterList.findClusters(filter), ClusterSummary::name);
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{name}")
     @Operation(summary = "One cluster, with its inventory entry")
     @APIResponse(responseCode = "404", description = "No such cluster")
-    public ClusterBody find(@PathParam("name") String name) {
-        return ClusterBody.of(clusters.named(name), fleet.progress());
+    public ClusterBody getCluster(@PathParam("name") String name) {
+        return ClusterBody.of(clusters.requireCluster(name), clusterList.loadProgress());
     }
 }

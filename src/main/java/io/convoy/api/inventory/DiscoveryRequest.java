@@ -20,18 +20,18 @@ record DiscoveryRequest(
         @Nullable String credentials,
         @Nullable Map<String, String> access) {
 
-    String where() {
+    String requireAddress() {
         if (address == null) {
             throw Refusal.invalidAt("/address", "address is missing: say one node's, as in cassandra://10.2.0.1:9042");
         }
         return address;
     }
 
-    Map<String, String> way() {
-        Map<String, String> way = new LinkedHashMap<>(access == null ? Map.of() : access);
+    Map<String, String> accessSettings() {
+        Map<String, String> settings = new LinkedHashMap<>(access == null ? Map.of() : access);
         if (credentials != null) {
-            way.put("credentials", credentials);
+            settings.put("credentials", credentials);
         }
-        return way;
+        return settings;
     }
 }

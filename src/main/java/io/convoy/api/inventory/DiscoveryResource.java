@@ -1,6 +1,6 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.discovery.DiscoveryService;
 import io.convoy.inventory.document.InventoryExport;
@@ -28,7 +28,7 @@ class DiscoveryResource {
     }
 
     @POST
-    @Needs(Permission.INVENTORY_DISCOVER)
+    @RequiresPermission(Permission.INVENTORY_DISCOVER)
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces("application/yaml;qs=0.9")
     @Operation(
@@ -37,9 +37,9 @@ class DiscoveryResource {
                     "A cluster does not know its provider, region or target. Add them to the file, then import it.")
     @APIResponse(responseCode = "200", description = "An inventory file of one cluster, as application/yaml or JSON")
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
-    public String yaml(@Nullable DiscoveryRequest request) {
-        Fleet fleet = discovered(request);
-        String comments = discoveries.findWarnings(request == null ? "" : request.where(), fleet).stream()
+    public String discoverAsYaml(@Nullable DiscoveryRequest request) {
+        Fleet fleet = discoverFleet(request);
+        String comments = discoveries.findWarnings(request == null ? "" : request.requireAddress(), fleet).stream()
                 // A warning may quote a node, whose text must not break out of the YAML comment.
                 .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
                 .collect(Collectors.joining());
@@ -47,16 +47,16 @@ class DiscoveryResource {
     }
 
     @POST
-    @Needs(Permission.INVENTORY_DISCOVER)
+    @RequiresPermission(Permission.INVENTORY_DISCOVER)
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
-    public String json(@Nullable DiscoveryRequest request) {
-        return InventoryExport.toJson(discovered(request));
+    public String discoverAsJson(@Nullable DiscoveryRequest request) {
+        return InventoryExport.toJson(discoverFleet(request));
     }
 
-    private Fleet discovered(@Nullable DiscoveryRequest request) {
-        DiscoveryRequest asked = request == null ? new DiscoveryRequest(null, null, null) : request;
-        return discoveries.discoverFleet(asked.where(), asked.way());
+    private Fleet discoverFleet(@Nullable DiscoveryRequest request) {
+        DiscoveryRequest requestOrEmpty = request == null ? new DiscoveryRequest(null, null, null) : request;
+        return discoveries.discoverFleet(requestOrEmpty.requireAddress(), requestOrEmpty.accessSettings());
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.ClusterHistory;
@@ -15,18 +15,18 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Inventory")
 class HistoryResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final ClusterHistory history;
 
-    HistoryResource(Clusters clusters, ClusterHistory history) {
+    HistoryResource(ClusterLookup clusters, ClusterHistory history) {
         this.clusters = clusters;
         this.history = history;
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "The last twenty imports that changed facts of the cluster, newest first")
-    public Page<ClusterHistory.ImportedChange> history(@PathParam("name") String name) {
-        return new Page<>(history.listRecentChanges(clusters.named(name).cluster().name()), null);
+    public Page<ClusterHistory.ImportedChange> listChanges(@PathParam("name") String name) {
+        return new Page<>(history.listRecentChanges(clusters.requireCluster(name).cluster().name()), null);
     }
 }

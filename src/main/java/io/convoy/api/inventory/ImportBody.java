@@ -78,14 +78,14 @@ public record ImportBody(
     static ImportBody of(ImportResult result) {
         return new ImportBody(
                 result.fleet(),
-                names(result.added()),
+                toNames(result.added()),
                 result.changed().stream()
                         .map(changed -> new Changed(
                                 changed.name().value(),
                                 changed.facts().stream().map(Fact::of).toList()))
                         .toList(),
-                names(result.removed()),
-                names(result.missing()),
+                toNames(result.removed()),
+                toNames(result.missing()),
                 result.unchanged(),
                 result.facts().entrySet().stream()
                         .collect(Collectors.toMap(fact -> fact.getKey().value(), Map.Entry::getValue)),
@@ -97,7 +97,7 @@ public record ImportBody(
                 result.dryRun());
     }
 
-    private static List<String> names(List<ClusterName> clusters) {
+    private static List<String> toNames(List<ClusterName> clusters) {
         return clusters.stream().map(ClusterName::value).toList();
     }
 }

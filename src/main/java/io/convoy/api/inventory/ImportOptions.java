@@ -1,6 +1,6 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.YesOrNo;
+import io.convoy.api.http.BooleanQueryParameter;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.store.RemovalPolicy;
@@ -23,12 +23,12 @@ record ImportOptions(
         @QueryParam("prune") @Nullable String prune,
         @QueryParam("confirm") @Nullable String confirm) {
 
-    Optional<ImportFormat> knownFormat() {
+    Optional<ImportFormat> requestedFormat() {
         return Optional.ofNullable(format).map(ImportFormat::fromQuery);
     }
 
     boolean isDryRun() {
-        return YesOrNo.of("dryRun", dryRun);
+        return BooleanQueryParameter.parse("dryRun", dryRun);
     }
 
     Optional<String> fleetName() {
@@ -39,7 +39,7 @@ record ImportOptions(
      * Returns the fleet name for a request that converts files without storing them. Rejects the request unless it sets
      * {@code dryRun=true}.
      */
-    Optional<String> forReadingOnly() {
+    Optional<String> fleetNameForDryRun() {
         if (!isDryRun()) {
             throw Refusal.invalidAt("", "A request for the converted file stores nothing: add dryRun=true");
         }
@@ -51,6 +51,6 @@ record ImportOptions(
             throw Refusal.invalidAt("", "confirm is the number of clusters that are removed");
         }
         return new RemovalPolicy(
-                YesOrNo.of("prune", prune), Optional.ofNullable(confirm).map(Integer::valueOf));
+                BooleanQueryParameter.parse("prune", prune), Optional.ofNullable(confirm).map(Integer::valueOf));
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.binding.ImportSources;
@@ -29,15 +29,15 @@ class ImportResource {
     private static final String YAML = "application/yaml;qs=0.5";
 
     private final InventoryImporter imports;
-    private final ImportOrders orders;
+    private final CallerImports callerImports;
 
-    ImportResource(InventoryImporter imports, ImportOrders orders) {
+    ImportResource(InventoryImporter imports, CallerImports callerImports) {
         this.imports = imports;
-        this.orders = orders;
+        this.callerImports = callerImports;
     }
 
     @POST
-    @Needs(Permission.INVENTORY_IMPORT)
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Consumes(MediaType.WILDCARD)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
@@ -55,33 +55,33 @@ class ImportResource {
     @APIResponse(
             responseCode = "422",
             description = "Nothing was stored; problems[] has line, column, pointer, message")
-    public ImportBody run(@BeanParam ImportOptions options, byte @Nullable [] file) {
-        return run(one(options, file), options);
+    public ImportBody importFile(@BeanParam ImportOptions options, byte @Nullable [] file) {
+        return importSources(toSources(options, file), options);
     }
 
     @POST
-    @Needs(Permission.INVENTORY_IMPORT)
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
-    public ImportBody runForm(
+    public ImportBody importForm(
             @BeanParam ImportOptions options,
             @RestForm("file") List<FileUpload> files,
             @RestForm("mapping") @Nullable FileUpload mapping) {
-        return run(UploadedFiles.sources(options, files, mapping), options);
+        return importSources(UploadedFiles.toSources(options, files, mapping), options);
     }
 
     @POST
-    @Needs(Permission.INVENTORY_IMPORT)
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Consumes(MediaType.WILDCARD)
     @Produces(YAML)
     @Operation(hidden = true)
-    public String convert(@BeanParam ImportOptions options, byte @Nullable [] file) {
-        return converted(one(options, file), options);
+    public String convertFile(@BeanParam ImportOptions options, byte @Nullable [] file) {
+        return convertToYaml(toSources(options, file), options);
     }
 
     @POST
-    @Needs(Permission.INVENTORY_IMPORT)
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(YAML)
     @Operation(hidden = true)
@@ -89,22 +89,22 @@ class ImportResource {
             @BeanParam ImportOptions options,
             @RestForm("file") List<FileUpload> files,
             @RestForm("mapping") @Nullable FileUpload mapping) {
-        return converted(UploadedFiles.sources(options, files, mapping), options);
+        return convertToYaml(UploadedFiles.toSources(options, files, mapping), options);
     }
 
-    private static ImportSources one(ImportOptions options, byte @Nullable [] file) {
+    private static ImportSources toSources(ImportOptions options, byte @Nullable [] file) {
         SourceFile body = new SourceFile("", file == null ? new byte[0] : file);
-        return new ImportSources(List.of(body), options.knownFormat(), Optional.empty());
+        return new ImportSources(List.of(body), options.requestedFormat(), Optional.empty());
     }
 
-    private ImportBody run(ImportSources sources, ImportOptions options) {
+    private ImportBody importSources(ImportSources sources, ImportOptions options) {
         return ImportBody.of(
                 options.isDryRun()
-                        ? orders.preview(sources, options.fleetName(), options.removal())
-                        : orders.run(sources, options.fleetName(), options.removal()));
+                        ? callerImports.previewImport(sources, options.fleetName(), options.removal())
+                        : callerImports.runImport(sources, options.fleetName(), options.removal()));
     }
 
-    private String converted(ImportSources sources, ImportOptions options) {
-        return InventoryExport.toYaml(imports.readFleet(sources, options.forReadingOnly()));
+    private String convertToYaml(ImportSources sources, ImportOptions options) {
+        return InventoryExport.toYaml(imports.readFleet(sources, options.fleetNameForDryRun()));
     }
 }

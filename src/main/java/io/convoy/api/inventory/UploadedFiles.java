@@ -16,26 +16,26 @@ final class UploadedFiles {
 
     private UploadedFiles() {}
 
-    static ImportSources sources(ImportOptions options, List<FileUpload> files, @Nullable FileUpload mapping) {
+    static ImportSources toSources(ImportOptions options, List<FileUpload> files, @Nullable FileUpload mapping) {
         if (files.isEmpty()) {
             throw Refusal.invalidAt("", "The form has no part 'file' with a file in it");
         }
         return new ImportSources(
-                files.stream().map(UploadedFiles::file).toList(),
-                options.knownFormat(),
-                Optional.ofNullable(mapping).map(UploadedFiles::file));
+                files.stream().map(UploadedFiles::readFile).toList(),
+                options.requestedFormat(),
+                Optional.ofNullable(mapping).map(UploadedFiles::readFile));
     }
 
-    private static SourceFile file(FileUpload upload) {
+    private static SourceFile readFile(FileUpload upload) {
         try {
-            return new SourceFile(name(upload), Files.readAllBytes(upload.uploadedFile()));
+            return new SourceFile(stripDirectories(upload), Files.readAllBytes(upload.uploadedFile()));
         } catch (IOException e) {
             throw new UncheckedIOException("A file that has just been received cannot be read", e);
         }
     }
 
     /** Returns the upload's file name without the client's directories, which are private to the client. */
-    private static String name(FileUpload upload) {
+    private static String stripDirectories(FileUpload upload) {
         String name = Optional.ofNullable(upload.fileName()).orElse("");
         return name.replaceFirst(".*[/\\\\]", "");
     }

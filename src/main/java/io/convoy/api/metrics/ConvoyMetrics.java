@@ -1,6 +1,6 @@
 package io.convoy.api.metrics;
 
-import io.convoy.api.inventory.RunStates;
+import io.convoy.api.inventory.RunStateNames;
 import io.convoy.audit.UnreadableRowRegistry;
 import io.convoy.execution.scheduler.RunStatistics;
 import io.convoy.hooks.subscriptions.SubscriberReport;
@@ -21,93 +21,93 @@ import java.util.function.ToDoubleFunction;
 @Singleton
 class ConvoyMetrics implements MeterBinder {
 
-    private static final List<String> RESULTS = List.of("OPEN", "DONE", "FAILED");
+    private static final List<String> ATTEMPT_RESULTS = List.of("OPEN", "DONE", "FAILED");
 
     private final RunStatistics runs;
     private final Subscribers subscribers;
     private final HoldService holds;
     private final ProgramProgress progress;
-    private final UnreadableRowRegistry setAside;
-    private final Lately<Reading> lately = new Lately<>(this::read);
+    private final UnreadableRowRegistry unreadableRows;
+    private final CachedReading<MetricsSnapshot> cachedSnapshot = new CachedReading<>(this::readSnapshot);
 
     ConvoyMetrics(
-            RunStatistics runs, Subscribers subscribers, HoldService holds, ProgramProgress progress, UnreadableRowRegistry setAside) {
+            RunStatistics runs, Subscribers subscribers, HoldService holds, ProgramProgress progress, UnreadableRowRegistry unreadableRows) {
         this.runs = runs;
         this.subscribers = subscribers;
         this.holds = holds;
         this.progress = progress;
-        this.setAside = setAside;
+        this.unreadableRows = unreadableRows;
     }
 
     /**
      * All values that the metrics need from the database. They are read together, so that an unavailable database
      * causes only one timeout.
      */
-    private record Reading(
+    private record MetricsSnapshot(
             RunStatistics.Figures runs,
             List<SubscriberReport> webhooks,
             long holds,
             long limitsReached,
             int unreadable) {}
 
-    private Reading read() {
-        return new Reading(
+    private MetricsSnapshot readSnapshot() {
+        return new MetricsSnapshot(
                 runs.now(),
                 subscribers.listReports(),
                 holds.countActive(),
                 progress.listLimitUsage().stream().filter(LimitUse::isReached).count(),
-                setAside.listUnreadableRows().size());
+                unreadableRows.listUnreadableRows().size());
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        for (String state : RunStates.ofRuns()) {
-            gauge("convoy.runs", "Runs in this state", reading -> reading.runs().of("runs", state))
+        for (String state : RunStateNames.listRunStates()) {
+            createGauge("convoy.runs", "Runs in this state", snapshot -> snapshot.runs().of("runs", state))
                     .tag("state", state.toLowerCase(Locale.ROOT))
                     .register(registry);
         }
-        for (String result : RESULTS) {
-            gauge("convoy.attempts", "Attempts at steps with this result", reading -> reading.runs()
+        for (String result : ATTEMPT_RESULTS) {
+            createGauge("convoy.attempts", "Attempts at steps with this result", snapshot -> snapshot.runs()
                             .of("attempts", result))
                     .tag("result", result.toLowerCase(Locale.ROOT))
                     .register(registry);
         }
         FunctionCounter.builder(
                         "convoy.looks",
-                        lately,
-                        known -> known.figure(reading -> reading.runs().of("polls", "")))
+                        cachedSnapshot,
+                        cached -> cached.extractMetric(snapshot -> snapshot.runs().of("polls", "")))
                 .description("Polls of runs")
                 .register(registry);
-        gauge("convoy.lateness", "How long the most overdue run has been due", reading -> reading.runs()
+        createGauge("convoy.lateness", "How long the most overdue run has been due", snapshot -> snapshot.runs()
                         .of("lateness", ""))
                 .baseUnit("seconds")
                 .register(registry);
-        gauge("convoy.holds", "Active holds", Reading::holds).register(registry);
-        gauge("convoy.limits.reached", "Limits under which nothing more can start", Reading::limitsReached)
+        createGauge("convoy.holds", "Active holds", MetricsSnapshot::holds).register(registry);
+        createGauge("convoy.limits.reached", "Limits under which nothing more can start", MetricsSnapshot::limitsReached)
                 .register(registry);
-        gauge("convoy.unreadable", "Database rows that cannot be read and are skipped", Reading::unreadable)
+        createGauge("convoy.unreadable", "Database rows that cannot be read and are skipped", MetricsSnapshot::unreadable)
                 .register(registry);
-        webhooks(registry);
+        registerWebhookGauges(registry);
     }
 
-    private void webhooks(MeterRegistry registry) {
-        gauge(
+    private void registerWebhookGauges(MeterRegistry registry) {
+        createGauge(
                         "convoy.webhooks.waiting",
                         "Events that have not been delivered to subscribers yet",
-                        reading -> reading.webhooks().stream()
+                        snapshot -> snapshot.webhooks().stream()
                                 .mapToLong(SubscriberReport::backlog)
                                 .sum())
                 .register(registry);
-        gauge(
+        createGauge(
                         "convoy.webhooks.failing",
                         "Subscribers whose last delivery failed",
-                        reading -> reading.webhooks().stream()
+                        snapshot -> snapshot.webhooks().stream()
                                 .filter(report -> report.attempts() > 0)
                                 .count())
                 .register(registry);
     }
 
-    private Gauge.Builder<?> gauge(String name, String description, ToDoubleFunction<Reading> value) {
-        return Gauge.builder(name, () -> lately.figure(value)).description(description);
+    private Gauge.Builder<?> createGauge(String name, String description, ToDoubleFunction<MetricsSnapshot> value) {
+        return Gauge.builder(name, () -> cachedSnapshot.extractMetric(value)).description(description);
     }
 }

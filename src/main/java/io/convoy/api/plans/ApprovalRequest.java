@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ApprovalRequest(@Nullable String digest, @Nullable String comment) {
 
-    Digest reviewed() {
+    Digest parseDigest() {
         try {
             return new Digest(digest == null ? "" : digest);
         } catch (IllegalArgumentException e) {

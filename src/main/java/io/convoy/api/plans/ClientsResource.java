@@ -1,7 +1,7 @@
 package io.convoy.api.plans;
 
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.review.PlanService;
@@ -18,19 +18,19 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Plans")
 class ClientsResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final PlanService plans;
 
-    ClientsResource(Clusters clusters, PlanService plans) {
+    ClientsResource(ClusterLookup clusters, PlanService plans) {
         this.clusters = clusters;
         this.plans = plans;
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "Who uses the cluster at this moment; Convoy asks the cluster")
-    public ClientsBody clients(@PathParam("name") String name) {
-        Cluster cluster = clusters.named(name).cluster();
+    public ClientsBody listClients(@PathParam("name") String name) {
+        Cluster cluster = clusters.requireCluster(name).cluster();
         Optional<List<String>> clients = plans.describeClients(cluster);
         return new ClientsBody(cluster.name().value(), clients.isPresent(), clients.orElse(List.of()));
     }

@@ -33,6 +33,6 @@ record CommentBody(
                 comment.text(),
                 comment.by().name(),
                 comment.at(),
-                comment.resolution().map(end -> new ResolutionBody(end.by().name(), end.at(), end.answer())));
+                comment.resolution().map(resolution -> new ResolutionBody(resolution.by().name(), resolution.at(), resolution.answer())));
     }
 }

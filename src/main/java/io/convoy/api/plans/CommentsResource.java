@@ -1,9 +1,9 @@
 package io.convoy.api.plans;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Plans")
 class CommentsResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final PlanService plans;
     private final PlanCommentService comments;
     private final CallerIdentity caller;
 
-    CommentsResource(Clusters clusters, PlanService plans, PlanCommentService comments, CallerIdentity caller) {
+    CommentsResource(ClusterLookup clusters, PlanService plans, PlanCommentService comments, CallerIdentity caller) {
         this.clusters = clusters;
         this.plans = plans;
         this.comments = comments;
@@ -55,27 +55,27 @@ class CommentsResource {
     public record Answer(@Nullable String answer) {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "Comments on all revisions of the cluster's plan, oldest first")
-    public Page<CommentBody> list(@PathParam("name") String name) {
+    public Page<CommentBody> listComments(@PathParam("name") String name) {
         return new Page<>(
-                comments.findByCluster(cluster(name)).stream().map(CommentBody::of).toList(), null);
+                comments.findByCluster(requireClusterName(name)).stream().map(CommentBody::of).toList(), null);
     }
 
     @POST
-    @Needs(Permission.PLAN_COMMENT)
+    @RequiresPermission(Permission.PLAN_COMMENT)
     @Operation(
             summary =
                     "Comment on a plan or one of its steps. The plan cannot be approved until the comment is resolved")
-    public Response add(@PathParam("name") String name, @Nullable CommentOrder order) {
-        if (order == null || order.text() == null) {
+    public Response addComment(@PathParam("name") String name, @Nullable CommentOrder request) {
+        if (request == null || request.text() == null) {
             throw Refusal.invalidAt("/text", "Send what you want to say: {\"text\": …, \"step\": …}");
         }
-        String revision = Optional.ofNullable(order.revision()).orElse(PlanService.LATEST);
+        String revision = Optional.ofNullable(request.revision()).orElse(PlanService.LATEST);
         PlanComment comment = comments.addComment(
-                plans.requireRevision(cluster(name), revision),
-                Optional.ofNullable(order.step()).map(StepId::parse),
-                order.text(),
+                plans.requireRevision(requireClusterName(name), revision),
+                Optional.ofNullable(request.step()).map(StepId::parse),
+                request.text(),
                 caller.actor());
         return Response.status(Response.Status.CREATED)
                 .entity(CommentBody.of(comment))
@@ -83,23 +83,23 @@ class CommentsResource {
     }
 
     @PUT
-    @Needs(Permission.PLAN_COMMENT)
+    @RequiresPermission(Permission.PLAN_COMMENT)
     @Path("/{id}/resolution")
     @Operation(summary = "Resolve a comment")
-    public CommentBody resolve(@PathParam("name") String name, @PathParam("id") long id, @Nullable Answer answer) {
-        String words = answer == null || answer.answer() == null ? "" : answer.answer();
-        return CommentBody.of(comments.resolveComment(cluster(name), id, words, caller.actor()));
+    public CommentBody resolveComment(@PathParam("name") String name, @PathParam("id") long id, @Nullable Answer answer) {
+        String answerText = answer == null || answer.answer() == null ? "" : answer.answer();
+        return CommentBody.of(comments.resolveComment(requireClusterName(name), id, answerText, caller.actor()));
     }
 
     @DELETE
-    @Needs(Permission.PLAN_COMMENT)
+    @RequiresPermission(Permission.PLAN_COMMENT)
     @Path("/{id}/resolution")
     @Operation(summary = "Reopen a comment")
-    public CommentBody reopen(@PathParam("name") String name, @PathParam("id") long id) {
-        return CommentBody.of(comments.reopenComment(cluster(name), id, caller.actor()));
+    public CommentBody reopenComment(@PathParam("name") String name, @PathParam("id") long id) {
+        return CommentBody.of(comments.reopenComment(requireClusterName(name), id, caller.actor()));
     }
 
-    private ClusterName cluster(String name) {
-        return clusters.named(name).cluster().name();
+    private ClusterName requireClusterName(String name) {
+        return clusters.requireCluster(name).cluster().name();
     }
 }

@@ -1,9 +1,9 @@
 package io.convoy.api.plans;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.identity.roles.Permission;
 import io.convoy.provision.orders.PlanOrders;
 import io.convoy.provision.orders.PlanOrders.PlannedOrder;
@@ -20,27 +20,27 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Plans")
 class OrdersResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final PlanOrders orders;
 
-    OrdersResource(Clusters clusters, PlanOrders orders) {
+    OrdersResource(ClusterLookup clusters, PlanOrders orders) {
         this.clusters = clusters;
         this.orders = orders;
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "What each new node needs: placement, version, ports, settings and configuration files",
             description = "From the plan of the cluster's run, or else from its newest plan. Secrets are references.")
-    public Page<OrderBody> list(
+    public Page<OrderBody> listOrders(
             @PathParam("name") String name,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
         Page<PlannedOrder> page = Paging.of(limit, after)
-                .of(
-                        orders.listOrders(clusters.named(name).cluster()),
-                        planned -> planned.step() + "/" + planned.order().node());
+                .selectPage(
+                        orders.listOrders(clusters.requireCluster(name).cluster()),
+                        plannedOrder -> plannedOrder.step() + "/" + plannedOrder.order().node());
         return new Page<>(page.items().stream().map(OrderBody::of).toList(), page.next());
     }
 }

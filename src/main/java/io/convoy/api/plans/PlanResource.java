@@ -1,11 +1,11 @@
 package io.convoy.api.plans;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
-import io.convoy.api.identity.FourEyes;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.identity.FourEyesPolicy;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.plan.form.PlanSerializer;
@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Plans")
 class PlanResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final PlanService plans;
     private final CallerIdentity caller;
-    private final FourEyes fourEyes;
+    private final FourEyesPolicy fourEyes;
 
-    PlanResource(Clusters clusters, PlanService plans, CallerIdentity caller, FourEyes fourEyes) {
+    PlanResource(ClusterLookup clusters, PlanService plans, CallerIdentity caller, FourEyesPolicy fourEyes) {
         this.clusters = clusters;
         this.plans = plans;
         this.caller = caller;
@@ -50,22 +50,22 @@ class PlanResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "All revisions of the plan, newest first")
-    public Page<PlanSummary> list(
+    public Page<PlanSummary> listRevisions(
             @PathParam("name") String name,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
         return Paging.of(limit, after)
-                .of(
-                        plans.listRevisions(cluster(name)).stream()
+                .selectPage(
+                        plans.listRevisions(requireClusterName(name)).stream()
                                 .map(PlanSummary::of)
                                 .toList(),
                         summary -> String.valueOf(summary.revision()));
     }
 
     @POST
-    @Needs(Permission.PLAN_MAKE)
+    @RequiresPermission(Permission.PLAN_MAKE)
     @Consumes(MediaType.WILDCARD)
     @Operation(summary = "Read the cluster's state and create a plan. The request needs no body")
     @APIResponse(responseCode = "201", description = "A PlanBody: a new revision")
@@ -73,91 +73,91 @@ class PlanResource {
             responseCode = "200",
             description = "A PlanBody: the latest revision, because nothing has changed since")
     @APIResponse(responseCode = "409", description = "The cluster has no target, or its strategy is unknown")
-    public Response make(@PathParam("name") String name, @Context UriInfo uri) {
-        PlanService.PlanningResult made = plans.createPlan(cluster(name), caller.actor());
+    public Response createPlan(@PathParam("name") String name, @Context UriInfo uri) {
+        PlanService.PlanningResult result = plans.createPlan(requireClusterName(name), caller.actor());
         URI location = uri.getAbsolutePathBuilder()
-                .path(String.valueOf(made.revision().revision()))
+                .path(String.valueOf(result.revision().revision()))
                 .build();
-        return Response.status(made.created() ? Response.Status.CREATED : Response.Status.OK)
+        return Response.status(result.created() ? Response.Status.CREATED : Response.Status.OK)
                 .location(location)
-                .entity(body(made.revision()))
+                .entity(toBody(result.revision()))
                 .build();
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{revision}")
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "One revision (a number, or latest) as JSON, application/yaml or text/markdown")
     @APIResponse(responseCode = "200", description = "A PlanBody, the canonical YAML, or the text for reviewers")
-    public PlanBody json(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return body(plans.requireRevision(cluster(name), revision));
+    public PlanBody getJson(@PathParam("name") String name, @PathParam("revision") String revision) {
+        return toBody(plans.requireRevision(requireClusterName(name), revision));
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{revision}")
     @Produces("application/yaml;qs=0.9")
-    public String yaml(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return PlanSerializer.toYaml(plans.requireRevision(cluster(name), revision).plan());
+    public String getYaml(@PathParam("name") String name, @PathParam("revision") String revision) {
+        return PlanSerializer.toYaml(plans.requireRevision(requireClusterName(name), revision).plan());
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{revision}")
     @Produces("text/markdown;qs=0.8")
-    public String markdown(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return PlanMarkdown.render(plans.requireRevision(cluster(name), revision).plan());
+    public String getMarkdown(@PathParam("name") String name, @PathParam("revision") String revision) {
+        return PlanMarkdown.render(plans.requireRevision(requireClusterName(name), revision).plan());
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{revision}/diff")
     @Operation(summary = "What has changed since an earlier revision: the one in against, or the previous one")
-    public PlanDifferenceBody difference(
+    public PlanDifferenceBody compareRevisions(
             @PathParam("name") String name,
             @PathParam("revision") String revision,
             @QueryParam("against") @Nullable String against) {
-        ClusterName cluster = cluster(name);
-        int later = plans.requireRevision(cluster, revision).revision();
-        String other = Optional.ofNullable(against).orElse(String.valueOf(later - 1));
-        int earlier = plans.requireRevision(cluster, other).revision();
-        return PlanDifferenceBody.of(later, earlier, plans.compareRevisions(cluster, earlier, later));
+        ClusterName cluster = requireClusterName(name);
+        int laterRevision = plans.requireRevision(cluster, revision).revision();
+        String baseRevision = Optional.ofNullable(against).orElse(String.valueOf(laterRevision - 1));
+        int earlierRevision = plans.requireRevision(cluster, baseRevision).revision();
+        return PlanDifferenceBody.of(laterRevision, earlierRevision, plans.compareRevisions(cluster, earlierRevision, laterRevision));
     }
 
     @PUT
-    @Needs(Permission.PLAN_APPROVE)
+    @RequiresPermission(Permission.PLAN_APPROVE)
     @Path("/{revision}/approval")
     @Operation(summary = "Approve the plan with this digest")
     @APIResponse(responseCode = "200", description = "An ApprovalBody")
     @APIResponse(
             responseCode = "409",
             description = "The plan has another digest, is blocked, or is stale; problems[] names the changed facts")
-    public ApprovalBody approve(
+    public ApprovalBody approvePlan(
             @PathParam("name") String name, @PathParam("revision") String revision, @Nullable ApprovalRequest request) {
-        ApprovalRequest asked = request == null ? new ApprovalRequest(null, null) : request;
-        ClusterName cluster = cluster(name);
+        ApprovalRequest requestOrEmpty = request == null ? new ApprovalRequest(null, null) : request;
+        ClusterName cluster = requireClusterName(name);
         PlanRevision plan = plans.requireRevision(cluster, revision);
-        fourEyes.beforeApproval(plan);
+        fourEyes.checkApproval(plan);
         return ApprovalBody.of(
-                plans.approvePlan(cluster, plan.revision(), asked.reviewed(), asked.commentOrEmpty(), caller.actor()));
+                plans.approvePlan(cluster, plan.revision(), requestOrEmpty.parseDigest(), requestOrEmpty.commentOrEmpty(), caller.actor()));
     }
 
     @DELETE
-    @Needs(Permission.PLAN_APPROVE)
+    @RequiresPermission(Permission.PLAN_APPROVE)
     @Path("/{revision}/approval")
     @Operation(summary = "Withdraw the approval")
     @APIResponse(responseCode = "204", description = "The approval was withdrawn")
-    public void withdraw(@PathParam("name") String name, @PathParam("revision") String revision) {
-        ClusterName cluster = cluster(name);
+    public void withdrawApproval(@PathParam("name") String name, @PathParam("revision") String revision) {
+        ClusterName cluster = requireClusterName(name);
         plans.withdrawApproval(cluster, plans.requireRevision(cluster, revision).revision(), caller.actor());
     }
 
-    private ClusterName cluster(String name) {
-        return clusters.named(name).cluster().name();
+    private ClusterName requireClusterName(String name) {
+        return clusters.requireCluster(name).cluster().name();
     }
 
-    private PlanBody body(PlanRevision revision) {
+    private PlanBody toBody(PlanRevision revision) {
         return PlanBody.of(revision, plans.findActiveApproval(revision.cluster(), revision.revision()));
     }
 }

@@ -57,7 +57,7 @@ record ReviewBody(
             String undoNote,
             boolean approved) {
 
-        static StepBody of(StepText step, Set<StepId> approved) {
+        static StepBody of(StepText step, Set<StepId> approvedSteps) {
             return new StepBody(
                     step.id().value(),
                     step.planned().title(),
@@ -68,13 +68,13 @@ record ReviewBody(
                     step.planned().limit(),
                     step.undoResult(),
                     step.undoNote(),
-                    approved.contains(step.id()));
+                    approvedSteps.contains(step.id()));
         }
     }
 
     static ReviewBody of(PlanReview review) {
         PlanDocument document = review.document();
-        Set<StepId> approved = review.approvedSteps();
+        Set<StepId> approvedSteps = review.approvedSteps();
         return new ReviewBody(
                 review.revision().cluster().value(),
                 review.revision().revision(),
@@ -88,21 +88,21 @@ record ReviewBody(
                 review.openComments().size(),
                 review.comments().stream().map(CommentBody::of).toList(),
                 document.chapters().stream()
-                        .map(chapter -> phase(chapter, approved))
+                        .map(chapter -> toPhaseBody(chapter, approvedSteps))
                         .toList(),
                 document.rollback().stream().map(step -> step.id().value()).toList(),
                 document.clientImpacts(),
                 document.residualRisks());
     }
 
-    private static PhaseBody phase(PlanDocument.Chapter chapter, Set<StepId> approved) {
+    private static PhaseBody toPhaseBody(PlanDocument.Chapter chapter, Set<StepId> approvedSteps) {
         return new PhaseBody(
                 chapter.phase().number(),
                 chapter.phase().name(),
                 chapter.phase().expected(),
                 chapter.groups().stream()
                         .flatMap(group -> group.steps().stream())
-                        .map(step -> StepBody.of(step, approved))
+                        .map(step -> StepBody.of(step, approvedSteps))
                         .toList());
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.api.plans;
 
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.identity.roles.Permission;
 import io.convoy.plan.review.PlanReviewAssembler;
 import io.convoy.plan.review.PlanService;
@@ -16,23 +16,23 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Plans")
 class ReviewResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final PlanService plans;
     private final PlanReviewAssembler reviews;
 
-    ReviewResource(Clusters clusters, PlanService plans, PlanReviewAssembler reviews) {
+    ReviewResource(ClusterLookup clusters, PlanService plans, PlanReviewAssembler reviews) {
         this.clusters = clusters;
         this.plans = plans;
         this.reviews = reviews;
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "A revision in words: each step with its command and its undo, what clients notice, comments, and"
                     + " which steps are as in the approved revision")
-    public ReviewBody review(@PathParam("name") String name, @PathParam("revision") String revision) {
+    public ReviewBody getReview(@PathParam("name") String name, @PathParam("revision") String revision) {
         return ReviewBody.of(
-                reviews.assembleReview(plans.requireRevision(clusters.named(name).cluster().name(), revision)));
+                reviews.assembleReview(plans.requireRevision(clusters.requireCluster(name).cluster().name(), revision)));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The action items that currently need an operator, limited to those that the caller may see. */
 public record AgendaBody(Standings standings, List<Item> items) {
 
-    private static final int NAMED = 10;
+    private static final int MAX_LISTED_CLUSTERS = 10;
 
     /**
      * One action item.
@@ -39,23 +39,23 @@ public record AgendaBody(Standings standings, List<Item> items) {
             int heldUp,
             Duration work) {
 
-        static Item of(ActionItem matter) {
+        static Item of(ActionItem actionItem) {
             return new Item(
-                    matter.kind().name(),
-                    matter.action(),
-                    matter.reason(),
-                    matter.instructions(),
-                    matter.command(),
-                    matter.clusters().stream()
-                            .limit(NAMED)
+                    actionItem.kind().name(),
+                    actionItem.action(),
+                    actionItem.reason(),
+                    actionItem.instructions(),
+                    actionItem.command(),
+                    actionItem.clusters().stream()
+                            .limit(MAX_LISTED_CLUSTERS)
                             .map(ClusterName::value)
                             .toList(),
-                    matter.clusters().size(),
-                    matter.wave(),
-                    matter.run().map(RunId::toString),
-                    matter.since(),
-                    matter.blockedWork().clusterCount(),
-                    matter.blockedWork().longestChain());
+                    actionItem.clusters().size(),
+                    actionItem.wave(),
+                    actionItem.run().map(RunId::toString),
+                    actionItem.since(),
+                    actionItem.blockedWork().clusterCount(),
+                    actionItem.blockedWork().longestChain());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
@@ -29,60 +29,60 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class CalendarResource {
 
-    private static final Duration BACK = Duration.ofDays(14);
-    private static final Duration AHEAD = Duration.ofDays(92);
+    private static final Duration DEFAULT_PAST = Duration.ofDays(14);
+    private static final Duration DEFAULT_FUTURE = Duration.ofDays(92);
 
-    private final SeenTimeline timelines;
-    private final CalendarAddresses addresses;
+    private final VisibleTimeline timelines;
+    private final CalendarFeedIssuer feedIssuer;
     private final CallerIdentity caller;
     private final Clock clock;
 
-    CalendarResource(SeenTimeline timelines, CalendarAddresses addresses, CallerIdentity caller, Clock clock) {
+    CalendarResource(VisibleTimeline timelines, CalendarFeedIssuer feedIssuer, CallerIdentity caller, Clock clock) {
         this.timelines = timelines;
-        this.addresses = addresses;
+        this.feedIssuer = feedIssuer;
         this.caller = caller;
         this.clock = clock;
     }
 
     @GET
-    @Needs(value = Permission.CALENDAR_READ, anywhere = true)
+    @RequiresPermission(value = Permission.CALENDAR_READ, anywhere = true)
     @Operation(
             summary =
                     "Windows, freezes, holds, and when clusters are expected to begin, change over, pass their point of no return"
                             + " and end; from= to= (from two weeks ago, for three months)")
-    public Page<CalendarEntry> entries(
+    public Page<CalendarEntry> listEntries(
             @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-        Instant begin = from == null ? clock.instant().minus(BACK) : TimelineResource.instant("from", from);
-        Instant end = to == null ? begin.plus(BACK).plus(AHEAD) : TimelineResource.instant("to", to);
-        return new Page<>(timelines.days(new Span(begin, end)), null);
+        Instant start = from == null ? clock.instant().minus(DEFAULT_PAST) : TimelineResource.parseInstant("from", from);
+        Instant end = to == null ? start.plus(DEFAULT_PAST).plus(DEFAULT_FUTURE) : TimelineResource.parseInstant("to", to);
+        return new Page<>(timelines.listCalendarEntries(new Span(start, end)), null);
     }
 
     @GET
-    @Needs(value = Permission.CALENDAR_READ, anywhere = true)
+    @RequiresPermission(value = Permission.CALENDAR_READ, anywhere = true)
     @Path("/feed.ics")
     @Produces("text/calendar")
     @Operation(
             summary =
                     "The same as iCalendar, for programs that subscribe. They send a token of the role calendar as token=",
             description = "POST /calendar/feed makes such an address. Other tokens are refused in addresses.")
-    public String feed(@QueryParam("token") @Nullable String token) {
-        boolean forCalendars = caller.grants().all().stream().allMatch(grant -> grant.role() == Role.CALENDAR);
-        if (token != null && !forCalendars) {
+    public String getFeed(@QueryParam("token") @Nullable String token) {
+        boolean hasOnlyCalendarRole = caller.grants().all().stream().allMatch(grant -> grant.role() == Role.CALENDAR);
+        if (token != null && !hasOnlyCalendarRole) {
             throw Refusal.conflict("Only tokens of the role calendar are allowed in a URL, because URLs appear in logs");
         }
         Instant now = clock.instant();
-        return CalendarFeed.render(timelines.days(new Span(now.minus(BACK), now.plus(AHEAD))), now);
+        return CalendarFeed.render(timelines.listCalendarEntries(new Span(now.minus(DEFAULT_PAST), now.plus(DEFAULT_FUTURE))), now);
     }
 
     @POST
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Path("/feed")
     @Operation(
             summary =
                     "Make an address for your own calendar program. It shows what you may see, and is valid for a year")
-    public Response subscribe(@Context UriInfo uri) {
+    public Response createFeed(@Context UriInfo uri) {
         return Response.status(Response.Status.CREATED)
-                .entity(addresses.create(uri))
+                .entity(feedIssuer.issueFeed(uri))
                 .build();
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
-import io.convoy.api.identity.FourEyes;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.identity.FourEyesPolicy;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
@@ -24,9 +24,9 @@ class ChoiceResource {
     private final ClusterSkipService choices;
     private final InventoryStore inventory;
     private final CallerIdentity caller;
-    private final FourEyes fourEyes;
+    private final FourEyesPolicy fourEyes;
 
-    ChoiceResource(ClusterSkipService choices, InventoryStore inventory, CallerIdentity caller, FourEyes fourEyes) {
+    ChoiceResource(ClusterSkipService choices, InventoryStore inventory, CallerIdentity caller, FourEyesPolicy fourEyes) {
         this.choices = choices;
         this.inventory = inventory;
         this.caller = caller;
@@ -38,27 +38,27 @@ class ChoiceResource {
 
     /** Skips the cluster. Answers 409 during and after its migration. */
     @POST
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Path("/skip")
     @Operation(summary = "Skip a cluster: its wave continues without it. 409 while it moves and after it has moved")
-    public void skip(@PathParam("name") ClusterName name, @Nullable SkipOrder order) {
+    public void skipCluster(@PathParam("name") ClusterName name, @Nullable SkipOrder request) {
         inventory.get(name);
-        if (order == null || order.reason() == null) {
+        if (request == null || request.reason() == null) {
             throw Refusal.invalidAt("/reason", "A reason is required to skip a cluster: {\"reason\": …}");
         }
-        choices.skipCluster(name, order.reason(), caller.actor());
+        choices.skipCluster(name, request.reason(), caller.actor());
     }
 
     /**
      * Starts the cluster again with its approved plan. Answers 409 unless the cluster is skipped or was rolled back.
      */
     @POST
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Path("/retry")
     @Operation(summary = "Start a skipped or rolled back cluster again, with its approved plan")
-    public void retry(@PathParam("name") ClusterName name) {
+    public void retryCluster(@PathParam("name") ClusterName name) {
         inventory.get(name);
-        fourEyes.beforeStart(() -> List.of(name));
+        fourEyes.checkStart(() -> List.of(name));
         choices.retryCluster(name, caller.actor());
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.people.Explanation;
@@ -15,16 +15,16 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class ExplainResource {
 
-    private final SeenExplanations explanations;
+    private final VisibleExplanations explanations;
 
-    ExplainResource(SeenExplanations explanations) {
+    ExplainResource(VisibleExplanations explanations) {
         this.explanations = explanations;
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "Why the cluster is or is not moving, and when it is expected to")
-    public Explanation explain(@PathParam("name") ClusterName name) {
-        return explanations.of(name);
+    public Explanation explainCluster(@PathParam("name") ClusterName name) {
+        return explanations.explainCluster(name);
     }
 }

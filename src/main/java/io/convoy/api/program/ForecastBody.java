@@ -27,10 +27,10 @@ public record ForecastBody(
     /** The P50, P80 and P90 of an end time. Each is an instant or {@code never}. */
     public record Finish(String p50, String p80, String p90) {
         static Finish of(ForecastService.FinishPercentiles finish) {
-            return new Finish(text(finish.p50()), text(finish.p80()), text(finish.p90()));
+            return new Finish(formatInstant(finish.p50()), formatInstant(finish.p80()), formatInstant(finish.p90()));
         }
 
-        private static String text(Optional<Instant> instant) {
+        private static String formatInstant(Optional<Instant> instant) {
             return instant.map(Instant::toString).orElse("never");
         }
     }

@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.people.ForecastService;
 import io.smallrye.common.annotation.Blocking;
@@ -20,7 +20,7 @@ class ForecastResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary =
                     "When the program and each wave will end, with a probability of 50, 80 and 90 %, and which clusters"
@@ -28,7 +28,7 @@ class ForecastResource {
             description =
                     "Convoy simulates the rest of the program 200 times, as fast as earlier steps were. 'never' means that"
                             + " the program may not end; left[] then names the clusters that do not move, and why.")
-    public ForecastBody forecast() {
+    public ForecastBody getForecast() {
         return ForecastBody.of(forecasts.forecastProgram());
     }
 }

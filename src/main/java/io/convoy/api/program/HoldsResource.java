@@ -1,10 +1,10 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
-import io.convoy.api.http.YesOrNo;
+import io.convoy.api.http.BooleanQueryParameter;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.HoldScope;
@@ -32,12 +32,12 @@ class HoldsResource {
 
     private final HoldService holds;
     private final CallerIdentity caller;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    HoldsResource(HoldService holds, CallerIdentity caller, CallerRights rights) {
+    HoldsResource(HoldService holds, CallerIdentity caller, CallerPermissions permissions) {
         this.holds = holds;
         this.caller = caller;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** The request body for setting a hold: its reason and optional end. */
@@ -45,12 +45,12 @@ class HoldsResource {
             @Nullable String reason, @Nullable Instant until) {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(summary = "All holds, and how many clusters each affects")
-    public Page<HoldView> list() {
+    public Page<HoldView> listHolds() {
         return new Page<>(
                 holds.listActive().stream()
-                        .filter(standing -> isVisible(standing.hold().scope(), rights))
+                        .filter(activeHold -> isVisible(activeHold.hold().scope(), permissions))
                         .map(HoldView::of)
                         .toList(),
                 null);
@@ -60,38 +60,38 @@ class HoldsResource {
      * Returns whether the caller may see a hold in full. A hold on more than one cluster requires access to the whole
      * fleet, because its reason and cluster count concern other tenants.
      */
-    static boolean isVisible(HoldScope scope, CallerRights rights) {
-        return rights.seeAll() || scope.cluster().filter(rights::see).isPresent();
+    static boolean isVisible(HoldScope scope, CallerPermissions permissions) {
+        return permissions.canSeeAllClusters() || scope.cluster().filter(permissions::canSeeCluster).isPresent();
     }
 
     @PUT
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Path("/{scope: .+}")
     @Operation(
             summary =
                     "Set a hold: nothing in its scope starts or continues. The answer says how many clusters that affects",
             description = "A scope without clusters is refused unless allowEmpty=true.")
-    public HoldView set(
+    public HoldView setHold(
             @PathParam("scope") String scope,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,
-            @Nullable HoldOrder order) {
-        if (order == null || order.reason() == null) {
+            @Nullable HoldOrder request) {
+        if (request == null || request.reason() == null) {
             throw Refusal.invalid("A reason is required to set a hold: {\"reason\": …, \"until\": …}", List.of());
         }
         return HoldView.of(holds.setHold(
                 HoldScope.parse(scope),
-                order.reason(),
-                Optional.ofNullable(order.until()),
-                YesOrNo.of("allowEmpty", allowEmpty),
+                request.reason(),
+                Optional.ofNullable(request.until()),
+                BooleanQueryParameter.parse("allowEmpty", allowEmpty),
                 caller.actor()));
     }
 
     /** Removes the hold. Answers 204 even if there was none. */
     @DELETE
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Path("/{scope: .+}")
     @Operation(summary = "Remove a hold. Repeating the request does no harm")
-    public void remove(@PathParam("scope") String scope) {
+    public void removeHold(@PathParam("scope") String scope) {
         holds.removeHold(HoldScope.parse(scope), caller.actor());
     }
 }

@@ -1,10 +1,10 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Preconditions;
-import io.convoy.api.http.YesOrNo;
+import io.convoy.api.http.BooleanQueryParameter;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.form.CalendarDefaultZone;
@@ -63,34 +63,34 @@ class ProgramResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "The program. The ETag is its version; there is none before the first one")
-    public Response json() {
-        return json(programs.readProgram());
+    public Response getJson() {
+        return toJsonResponse(programs.readProgram());
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Produces(YAML)
-    public Response yaml() {
+    public Response getYaml() {
         ProgramService.VersionedProgram program = programs.readProgram();
-        return answer(program, ProgramSerializer.toYaml(program.program()));
+        return toTaggedResponse(program, ProgramSerializer.toYaml(program.program()));
     }
 
-    private static Response json(ProgramService.VersionedProgram program) {
-        return answer(program, ProgramSerializer.toJson(program.program()));
+    private static Response toJsonResponse(ProgramService.VersionedProgram program) {
+        return toTaggedResponse(program, ProgramSerializer.toJson(program.program()));
     }
 
-    private static Response answer(ProgramService.VersionedProgram program, String text) {
-        Response.ResponseBuilder answer = Response.ok(text);
+    private static Response toTaggedResponse(ProgramService.VersionedProgram program, String text) {
+        Response.ResponseBuilder response = Response.ok(text);
         return program.version() == 0
-                ? answer.build()
-                : answer.tag(Preconditions.tag(program.version())).build();
+                ? response.build()
+                : response.tag(Preconditions.toEtag(program.version())).build();
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/selections")
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "How many clusters each selector of the program matches now")
@@ -99,7 +99,7 @@ class ProgramResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/calendars")
     @Produces(MediaType.APPLICATION_JSON)
     public Page<ImportedCalendar> calendars() {
@@ -107,10 +107,10 @@ class ProgramResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/calendars/{name}")
     @Produces(MediaType.APPLICATION_JSON)
-    public ImportedCalendar calendar(@PathParam("name") String name) {
+    public ImportedCalendar getCalendar(@PathParam("name") String name) {
         return programs.listCalendars().stream()
                 .filter(calendar -> calendar.name().equals(name))
                 .findFirst()
@@ -118,15 +118,15 @@ class ProgramResource {
     }
 
     @DELETE
-    @Needs(Permission.PROGRAM_WRITE)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
     @Path("/calendars/{name}")
     @Operation(summary = "Remove a calendar and its events from the program")
-    public void remove(@PathParam("name") String name) {
+    public void removeCalendar(@PathParam("name") String name) {
         programs.removeCalendar(name, caller.actor());
     }
 
     @POST
-    @Needs(Permission.PROGRAM_WRITE)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
     @Path("/calendars/{name}")
     @Consumes("text/calendar")
     @Produces(MediaType.APPLICATION_JSON)
@@ -136,7 +136,7 @@ class ProgramResource {
                     "as=freeze (the default) means that nothing moves during the events, as=window that clusters move"
                             + " only then. timeZone is needed if the file has times without one. select chooses clusters"
                             + " as in waves. Importing a calendar with the same name replaces its events.")
-    public Response calendar(
+    public Response importCalendar(
             @PathParam("name") String name,
             @QueryParam("as") @Nullable String as,
             @QueryParam("timeZone") @Nullable String timeZone,
@@ -147,16 +147,16 @@ class ProgramResource {
         if (!asWindow && as != null && !as.equals("freeze")) {
             throw Refusal.invalid("as is freeze or window, not '" + as + "'", List.of());
         }
-        ProgramService.CalendarImport order = new ProgramService.CalendarImport(
+        ProgramService.CalendarImport calendarImport = new ProgramService.CalendarImport(
                 text,
                 name,
-                Optional.ofNullable(select).map(ProgramResource::selector),
-                timeZone == null ? CalendarDefaultZone.determine(text) : zone(timeZone),
-                YesOrNo.of("allowEmpty", allowEmpty));
-        return json(programs.importCalendar(order, asWindow, caller.actor()));
+                Optional.ofNullable(select).map(ProgramResource::parseSelector),
+                timeZone == null ? CalendarDefaultZone.determine(text) : parseZone(timeZone),
+                BooleanQueryParameter.parse("allowEmpty", allowEmpty));
+        return toJsonResponse(programs.importCalendar(calendarImport, asWindow, caller.actor()));
     }
 
-    private static Selector selector(String text) {
+    private static Selector parseSelector(String text) {
         try {
             return Selector.parse(text);
         } catch (IllegalArgumentException e) {
@@ -164,7 +164,7 @@ class ProgramResource {
         }
     }
 
-    private static ZoneId zone(String text) {
+    private static ZoneId parseZone(String text) {
         try {
             return ZoneId.of(text);
         } catch (DateTimeException e) {
@@ -173,7 +173,7 @@ class ProgramResource {
     }
 
     @PUT
-    @Needs(Permission.PROGRAM_WRITE)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
     @Consumes({MediaType.APPLICATION_JSON, YAML})
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
@@ -183,18 +183,18 @@ class ProgramResource {
                             + " 428: you sent neither, and the server has convoy.api.require-if-match. 412: someone else has changed the program meanwhile. 422: nothing"
                             + " was changed, and problems[] lists each problem with its place; a new selector that matches no"
                             + " cluster is one, unless allowEmpty=true. comment says why; the list of versions shows it.")
-    public Response replace(
+    public Response replaceProgram(
             @BeanParam Preconditions preconditions,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,
             @QueryParam("comment") @Nullable String comment,
             String document) {
-        Optional<Long> over = preconditions.over(programs.readProgram().version(), requiresIfMatch.get());
+        Optional<Long> expectedVersion = preconditions.resolveExpectedVersion(programs.readProgram().version(), requiresIfMatch.get());
         Program program = ProgramSerializer.parse(document);
         ProgramChange change = new ProgramChange(
                 program,
-                over,
-                YesOrNo.of("allowEmpty", allowEmpty),
+                expectedVersion,
+                BooleanQueryParameter.parse("allowEmpty", allowEmpty),
                 Optional.ofNullable(comment).orElse(""));
-        return ProgramProblemLocator.withProblemLocations(document, () -> json(programs.replaceProgram(change, caller.actor())));
+        return ProgramProblemLocator.withProblemLocations(document, () -> toJsonResponse(programs.replaceProgram(change, caller.actor())));
     }
 }

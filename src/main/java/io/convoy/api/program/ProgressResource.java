@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.LimitUse;
@@ -23,20 +23,20 @@ class ProgressResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/waves")
     @Operation(
             summary =
                     "Progress of each wave: how many clusters are in which state, what is missing, and when it will end")
-    public Page<WaveSummary> waves() {
+    public Page<WaveSummary> listWaveProgress() {
         return new Page<>(progress.summarizeWaves(), null);
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/limits")
     @Operation(summary = "How much of each limit is in use, and whether it is reached")
-    public Page<LimitUse> limits() {
+    public Page<LimitUse> listLimitUsage() {
         return new Page<>(progress.listLimitUsage(), null);
     }
 }

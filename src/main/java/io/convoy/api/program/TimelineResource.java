@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
@@ -21,30 +21,30 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class TimelineResource {
 
-    private static final Duration AHEAD = Duration.ofDays(28);
+    private static final Duration DEFAULT_SPAN = Duration.ofDays(28);
 
-    private final SeenTimeline timelines;
+    private final VisibleTimeline timelines;
     private final Clock clock;
 
-    TimelineResource(SeenTimeline timelines, Clock clock) {
+    TimelineResource(VisibleTimeline timelines, Clock clock) {
         this.timelines = timelines;
         this.clock = clock;
     }
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
             summary = "When each wave and cluster has moved or is expected to, with windows (from=, to=; the next four"
                     + " weeks), freezes and holds",
             description =
                     "Each end has two estimates: the likely time and the P90.")
-    public Timeline timeline(@QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-        Instant begin = from == null ? clock.instant() : instant("from", from);
-        Instant end = to == null ? begin.plus(AHEAD) : instant("to", to);
-        return timelines.present(new Span(begin, end));
+    public Timeline getTimeline(@QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
+        Instant start = from == null ? clock.instant() : parseInstant("from", from);
+        Instant end = to == null ? start.plus(DEFAULT_SPAN) : parseInstant("to", to);
+        return timelines.loadTimeline(new Span(start, end));
     }
 
-    static Instant instant(String name, String text) {
+    static Instant parseInstant(String name, String text) {
         try {
             // Only four-digit years are accepted. Other years start with a sign and are too far away for any calendar.
             return Instant.parse(text.matches("\\d.*") ? text : "");

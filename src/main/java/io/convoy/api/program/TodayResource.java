@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -12,20 +12,20 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class TodayResource {
 
-    private final SeenAgenda agenda;
+    private final VisibleActionItems agenda;
 
-    TodayResource(SeenAgenda agenda) {
+    TodayResource(VisibleActionItems agenda) {
         this.agenda = agenda;
     }
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
             summary = "Action items for operators, and the number of clusters in each state",
             description =
                     "What holds up most clusters comes first. act says what to do, why the reason, command how. Of several"
                             + " clusters at most ten are named in clusters[]; count says how many there are.")
-    public AgendaBody today() {
-        return agenda.present();
+    public AgendaBody listActionItems() {
+        return agenda.loadAgenda();
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.timeline.TrendStore;
 import io.smallrye.common.annotation.Blocking;
@@ -14,21 +14,21 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class TrendResource {
 
-    private final TrendStore trends;
+    private final TrendStore trendStore;
 
-    TrendResource(TrendStore trends) {
-        this.trends = trends;
+    TrendResource(TrendStore trendStore) {
+        this.trendStore = trendStore;
     }
 
     /** The hourly samples of the forecast end and of limit usage, oldest first. */
     public record TrendBody(List<TrendStore.EndSample> ends, List<TrendStore.LimitSample> limits) {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "The program's likely end and the use of each limit, for each hour of the last week",
             description = "Convoy takes a sample every ten minutes. Hours in which a limit was unused are left out")
-    public TrendBody trend() {
-        return new TrendBody(trends.listEndSamples(), trends.listLimitSamples());
+    public TrendBody getTrend() {
+        return new TrendBody(trendStore.listEndSamples(), trendStore.listLimitSamples());
     }
 }

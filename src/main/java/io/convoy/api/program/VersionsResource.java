@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.identity.roles.Permission;
@@ -28,27 +28,27 @@ class VersionsResource {
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "All versions of the program, newest first")
-    public Page<ProgramVersions.Version> list(
+    public Page<ProgramVersions.Version> listVersions(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).of(versions.listVersions(), version -> String.valueOf(version.version()));
+        return Paging.of(limit, after).selectPage(versions.listVersions(), version -> String.valueOf(version.version()));
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{version}")
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "One version, as JSON or application/yaml")
-    public String json(@PathParam("version") long version) {
+    public String getJson(@PathParam("version") long version) {
         return ProgramSerializer.toJson(versions.readProgram(version));
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{version}")
     @Produces("application/yaml;qs=0.9")
-    public String yaml(@PathParam("version") long version) {
+    public String getYaml(@PathParam("version") long version) {
         return ProgramSerializer.toYaml(versions.readProgram(version));
     }
 }

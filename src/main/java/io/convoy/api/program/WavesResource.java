@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
@@ -20,40 +20,40 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class WavesResource {
 
-    private final WaveOrders waves;
+    private final CallerWaveCommands commands;
     private final WaveReports reports;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    WavesResource(WaveOrders waves, WaveReports reports, CallerRights rights) {
-        this.waves = waves;
+    WavesResource(CallerWaveCommands commands, WaveReports reports, CallerPermissions permissions) {
+        this.commands = commands;
         this.reports = reports;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** Lists every wave with its clusters and, for each cluster that has not started, the reason. */
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(summary = "All waves with their clusters, and why clusters have not started")
-    public Page<WaveReport> waves() {
-        return new Page<>(seen(), null);
+    public Page<WaveReport> listWaves() {
+        return new Page<>(listVisibleWaves(), null);
     }
 
     /** Returns the waves that the caller may see, each reduced to the caller's clusters. */
-    private List<WaveReport> seen() {
-        return rights.seeAll()
+    private List<WaveReport> listVisibleWaves() {
+        return permissions.canSeeAllClusters()
                 ? reports.listReports()
                 : reports.listReports().stream()
-                        .map(report -> Discretion.part(report, rights))
-                        .filter(report -> !report.clusters().isEmpty() || rights.seeWave(report.name()))
+                        .map(report -> TenantRedactor.redactWaveReport(report, permissions))
+                        .filter(report -> !report.clusters().isEmpty() || permissions.canSeeWave(report.name()))
                         .toList();
     }
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Path("/{name}")
     @Operation(summary = "One wave")
-    public WaveReport wave(@PathParam("name") String name) {
-        return seen().stream()
+    public WaveReport getWave(@PathParam("name") String name) {
+        return listVisibleWaves().stream()
                 .filter(report -> report.name().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
@@ -61,39 +61,39 @@ class WavesResource {
     }
 
     @POST
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Path("/{name}/start")
     @Operation(summary = "Start a wave")
-    public WaveReport start(@PathParam("name") String name) {
-        waves.start(name);
-        return wave(name);
+    public WaveReport startWave(@PathParam("name") String name) {
+        commands.startWave(name);
+        return getWave(name);
     }
 
     /** Pauses the wave: no further cluster starts, and active runs stop at their next safe point. */
     @POST
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Path("/{name}/pause")
     @Operation(summary = "Pause a wave: nothing more starts, and active runs stop at their next safe point")
-    public WaveReport pause(@PathParam("name") String name) {
-        waves.pause(name);
-        return wave(name);
+    public WaveReport pauseWave(@PathParam("name") String name) {
+        commands.pauseWave(name);
+        return getWave(name);
     }
 
     @POST
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Path("/{name}/resume")
     @Operation(summary = "Resume a paused wave and its paused runs")
-    public WaveReport resume(@PathParam("name") String name) {
-        waves.resume(name);
-        return wave(name);
+    public WaveReport resumeWave(@PathParam("name") String name) {
+        commands.resumeWave(name);
+        return getWave(name);
     }
 
     @POST
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Path("/{name}/abort")
     @Operation(summary = "Abort a wave: nothing more starts, and active runs stop at their next safe point")
-    public WaveReport abort(@PathParam("name") String name) {
-        waves.abort(name);
-        return wave(name);
+    public WaveReport abortWave(@PathParam("name") String name) {
+        commands.abortWave(name);
+        return getWave(name);
     }
 }

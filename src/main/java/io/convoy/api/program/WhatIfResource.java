@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class WhatIfResource {
 
-    private final WhatIfService trials;
+    private final WhatIfService whatIfService;
     private final ProgramService programs;
 
-    WhatIfResource(WhatIfService trials, ProgramService programs) {
-        this.trials = trials;
+    WhatIfResource(WhatIfService whatIfService, ProgramService programs) {
+        this.whatIfService = whatIfService;
         this.programs = programs;
     }
 
@@ -44,30 +44,30 @@ class WhatIfResource {
             @Nullable String document, @Nullable List<String> changes) {}
 
     @POST
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "When the program, its waves and clusters would end if it were changed. Nothing is stored",
             description = "Send the whole program as document, or changes such as limits.clusters=12, freezes=[] or"
                     + " waves.0.order=LONGEST_FIRST. 422: it could not be stored; problems[] has the lines.")
-    public Trial of(@Nullable Question question) {
-        String document = question == null ? null : question.document();
+    public Trial simulateChange(@Nullable Question request) {
+        String document = request == null ? null : request.document();
         List<String> changes =
-                Optional.ofNullable(question).map(Question::changes).orElse(List.of());
+                Optional.ofNullable(request).map(Question::changes).orElse(List.of());
         if (document == null) {
             if (changes.isEmpty()) {
                 throw Refusal.invalidAt("/changes", "Say what to change: {\"changes\": [\"limits.clusters=12\"]}");
             }
-            return trials.evaluate(programs.readProgram().program(), changes);
+            return whatIfService.evaluate(programs.readProgram().program(), changes);
         }
         Program program = ProgramSerializer.parse(document);
-        return ProgramProblemLocator.withProblemLocations(document, () -> trials.evaluate(program, changes));
+        return ProgramProblemLocator.withProblemLocations(document, () -> whatIfService.evaluate(program, changes));
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/costs")
     @Operation(summary = "How much sooner the program would end without each of its limits and rules")
-    public Page<LimitCost> costs() {
-        return new Page<>(trials.estimateRuleCosts(), null);
+    public Page<LimitCost> listLimitCosts() {
+        return new Page<>(whatIfService.estimateRuleCosts(), null);
     }
 }

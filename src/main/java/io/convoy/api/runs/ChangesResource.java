@@ -1,6 +1,6 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
@@ -20,18 +20,18 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 class ChangesResource {
 
     private final RunService runs;
-    private final ReportedDrift changes;
+    private final ReportedDrift drift;
 
-    ChangesResource(RunService runs, ReportedDrift changes) {
+    ChangesResource(RunService runs, ReportedDrift drift) {
         this.runs = runs;
-        this.changes = changes;
+        this.drift = drift;
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "What was changed about the cluster outside the run, and whether an operator has accepted it")
-    public Page<ReportedDrift.ToldChange> list(@PathParam("id") String id) {
+    public Page<ReportedDrift.ToldChange> listDrift(@PathParam("id") String id) {
         Run run = runs.find(RunId.parse(id)).orElseThrow(() -> Refusal.notFound("There is no run " + id));
-        return new Page<>(changes.listByRun(run.id()), null);
+        return new Page<>(drift.listByRun(run.id()), null);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.base.ClusterName;
@@ -27,21 +27,21 @@ class DeliveriesResource {
 
     private final RunService runs;
     private final DeliveryStore deliveries;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    DeliveriesResource(RunService runs, DeliveryStore deliveries, CallerRights rights) {
+    DeliveriesResource(RunService runs, DeliveryStore deliveries, CallerPermissions permissions) {
         this.runs = runs;
         this.deliveries = deliveries;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** Lists the deliveries, newest first. */
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "Webhook messages that were sent for a run, newest first",
             description = "said, what the webhook answered, is for administrators only")
-    public Page<DeliveryBody> list(
+    public Page<DeliveryBody> listDeliveries(
             @PathParam("id") String id,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
@@ -50,17 +50,17 @@ class DeliveriesResource {
                 runs.find(run).map(Run::cluster).orElseThrow(() -> Refusal.notFound("There is no run " + run));
         // A webhook may point to any server that Convoy can reach, so reading its responses needs a separate
         // permission.
-        boolean withAnswers = rights.allow(Permission.HOOK_READ, cluster);
+        boolean includeResponses = permissions.hasPermission(Permission.HOOK_READ, cluster);
         Paging paging = Paging.of(limit, after);
-        long seen = paging.after().map(DeliveriesResource::number).orElse(Long.MAX_VALUE);
-        List<DeliveryBody> sent = deliveries.listByRun(run, seen, paging.limit()).stream()
-                .map(delivery -> DeliveryBody.of(delivery, withAnswers))
+        long beforeNumber = paging.after().map(DeliveriesResource::parseDeliveryNumber).orElse(Long.MAX_VALUE);
+        List<DeliveryBody> bodies = deliveries.listByRun(run, beforeNumber, paging.limit()).stream()
+                .map(delivery -> DeliveryBody.of(delivery, includeResponses))
                 .toList();
-        boolean full = sent.size() == paging.limit();
-        return new Page<>(sent, full ? String.valueOf(sent.get(sent.size() - 1).number()) : null);
+        boolean isFullPage = bodies.size() == paging.limit();
+        return new Page<>(bodies, isFullPage ? String.valueOf(bodies.get(bodies.size() - 1).number()) : null);
     }
 
-    private static long number(String after) {
+    private static long parseDeliveryNumber(String after) {
         if (!after.matches("\\d{1,18}")) {
             throw Refusal.invalidAt("", "after is the number of the last delivery that you have seen");
         }

@@ -32,8 +32,8 @@ public record DeliveryBody(
         Optional<Integer> status,
         String said) {
 
-    static DeliveryBody of(Delivery delivery, boolean withAnswer) {
-        Optional<Delivery.DeliveryResult> end = delivery.result();
+    static DeliveryBody of(Delivery delivery, boolean includeResponse) {
+        Optional<Delivery.DeliveryResult> result = delivery.result();
         return new DeliveryBody(
                 delivery.number(),
                 delivery.messageId(),
@@ -43,10 +43,10 @@ public record DeliveryBody(
                 delivery.receiver(),
                 delivery.attempt(),
                 delivery.sentAt(),
-                end.map(Delivery.DeliveryResult::duration),
-                end.map(known -> known.verdict().name()),
-                end.flatMap(Delivery.DeliveryResult::status),
-                end.filter(known -> withAnswer || known.verdict() == DeliveryVerdict.FAILED)
+                result.map(Delivery.DeliveryResult::duration),
+                result.map(outcome -> outcome.verdict().name()),
+                result.flatMap(Delivery.DeliveryResult::status),
+                result.filter(outcome -> includeResponse || outcome.verdict() == DeliveryVerdict.FAILED)
                         .map(Delivery.DeliveryResult::responseText)
                         .orElse(""));
     }

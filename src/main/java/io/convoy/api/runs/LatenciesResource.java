@@ -1,6 +1,6 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
@@ -21,14 +21,14 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class LatenciesResource {
 
-    private static final int MOST = 1_000;
+    private static final int MAX_SAMPLES = 1_000;
 
     private final RunService runs;
-    private final LatencyStore latencies;
+    private final LatencyStore latencyStore;
 
-    LatenciesResource(RunService runs, LatencyStore latencies) {
+    LatenciesResource(RunService runs, LatencyStore latencyStore) {
         this.runs = runs;
-        this.latencies = latencies;
+        this.latencyStore = latencyStore;
     }
 
     /**
@@ -43,31 +43,31 @@ class LatenciesResource {
         static LatencyBody of(LatencySample sample) {
             return new LatencyBody(
                     sample.at(),
-                    millis(sample.latency().median()),
-                    millis(sample.latency().p99()),
+                    toMillis(sample.latency().median()),
+                    toMillis(sample.latency().p99()),
                     sample.latency().requests(),
                     sample.latency().failures());
         }
 
-        private static double millis(Duration duration) {
+        private static double toMillis(Duration duration) {
             return duration.toNanos() / 1e6;
         }
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "How long the clients of the run's cluster waited, oldest first",
             description =
                     "As its nodes measured it by JMX: one sample a minute for the last day, one in ten minutes before"
-                            + " that. Where there are more than " + MOST
+                            + " that. Where there are more than " + MAX_SAMPLES
                             + ", the worst of each stretch of time. Empty for Kafka"
                             + " clusters whose inventory has no access.jmx")
-    public Page<LatencyBody> list(@PathParam("id") String id) {
+    public Page<LatencyBody> listLatencies(@PathParam("id") String id) {
         RunId run = RunId.parse(id);
         if (runs.find(run).isEmpty()) {
             throw Refusal.notFound("There is no run " + run);
         }
-        return new Page<>(latencies.listSamples(run, MOST).stream().map(LatencyBody::of).toList(), null);
+        return new Page<>(latencyStore.listSamples(run, MAX_SAMPLES).stream().map(LatencyBody::of).toList(), null);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.api.runs;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.convoy.api.http.CallerRights;
+import io.convoy.api.http.CallerPermissions;
 import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.store.RunReport;
 import java.time.Instant;
@@ -19,10 +19,10 @@ public record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps,
         left = List.copyOf(left);
     }
 
-    static RunDetail of(RunReport report, List<Leftover> left, CallerRights rights, Instant now) {
+    static RunDetail of(RunReport report, List<Leftover> leftovers, CallerPermissions permissions, Instant now) {
         return new RunDetail(
-                RunSummary.of(report.run(), rights),
+                RunSummary.of(report.run(), permissions),
                 report.steps().stream().map(step -> StepView.of(step, now)).toList(),
-                left);
+                leftovers);
     }
 }

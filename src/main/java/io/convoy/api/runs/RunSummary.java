@@ -1,6 +1,6 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.CallerRights;
+import io.convoy.api.http.CallerPermissions;
 import io.convoy.execution.run.Run;
 import java.time.Instant;
 
@@ -22,13 +22,13 @@ public record RunSummary(
         Instant createdAt,
         Instant changedAt) {
 
-    static RunSummary of(Run run, CallerRights rights) {
+    static RunSummary of(Run run, CallerPermissions permissions) {
         return new RunSummary(
                 run.id().toString(),
                 run.cluster().value(),
                 run.wave(),
                 run.state().word(),
-                rights.told(run.state().reason()),
+                permissions.redactReason(run.state().reason()),
                 run.planRevision(),
                 run.planDigest().value(),
                 run.startedBy().name(),

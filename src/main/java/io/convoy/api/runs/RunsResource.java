@@ -1,10 +1,10 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
-import io.convoy.api.inventory.RunStates;
+import io.convoy.api.inventory.RunStateNames;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.RunAbandonment;
@@ -29,99 +29,99 @@ import org.jspecify.annotations.Nullable;
 class RunsResource {
 
     private final RunService runs;
-    private final RunOrders orders;
-    private final OverrideOrders overrides;
+    private final CallerRunCommands commands;
+    private final CallerOverrideCommands overrides;
     private final RunAbandonment abandonment;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
     private final Clock clock;
 
     RunsResource(
             RunService runs,
-            RunOrders orders,
-            OverrideOrders overrides,
+            CallerRunCommands commands,
+            CallerOverrideCommands overrides,
             RunAbandonment abandonment,
-            CallerRights rights,
+            CallerPermissions permissions,
             Clock clock) {
         this.runs = runs;
-        this.orders = orders;
+        this.commands = commands;
         this.overrides = overrides;
         this.abandonment = abandonment;
-        this.rights = rights;
+        this.permissions = permissions;
         this.clock = clock;
     }
 
     /** Lists the runs that the caller may see, newest first. */
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(summary = "Runs, newest first")
-    public Page<RunSummary> list(
+    public Page<RunSummary> listRuns(
             @QueryParam("cluster") @Nullable String cluster,
             @QueryParam("state") @Nullable String state,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
-        String wanted = RunStates.parse(state);
+        String wantedState = RunStateNames.parse(state);
         return Paging.of(limit, after)
-                .of(
+                .selectPage(
                         runs.listAll().stream()
-                                .filter(run -> rights.see(run.cluster()))
+                                .filter(run -> permissions.canSeeCluster(run.cluster()))
                                 .filter(run ->
                                         cluster == null || run.cluster().value().equals(cluster))
                                 .filter(run ->
-                                        wanted == null || run.state().word().equals(wanted))
-                                .map(run -> RunSummary.of(run, rights))
+                                        wantedState == null || run.state().word().equals(wantedState))
+                                .map(run -> RunSummary.of(run, permissions))
                                 .toList(),
                         RunSummary::id);
     }
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Path("/{id}")
     @Operation(summary = "One run with its steps, attempts, progress and evidence")
-    public RunDetail get(@PathParam("id") String id) {
+    public RunDetail getRun(@PathParam("id") String id) {
         RunReport report = runs.createReport(RunId.parse(id));
-        return RunDetail.of(report, abandonment.listLeftovers(report.run()), rights, clock.instant());
+        return RunDetail.of(report, abandonment.listLeftovers(report.run()), permissions, clock.instant());
     }
 
     /** The request body with the reason for a command. The reason is stored in the audit log. */
     public record Reason(@Nullable String reason) {
-        static String of(@Nullable Reason given) {
-            return given == null || given.reason() == null ? "" : given.reason();
+        static String textOrEmpty(@Nullable Reason body) {
+            return body == null || body.reason() == null ? "" : body.reason();
         }
     }
 
     /** Pauses the run at its next safe point. */
     @POST
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Path("/{id}/pause")
     @Operation(summary = "Pause a run at its next safe point")
-    public RunSummary pause(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(orders.pause(RunId.parse(id), Reason.of(reason)), rights);
+    public RunSummary pauseRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
+        return RunSummary.of(commands.pauseRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
     }
 
     @POST
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Path("/{id}/resume")
     @Operation(summary = "Resume a paused run")
-    public RunSummary resume(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(orders.resume(RunId.parse(id), Reason.of(reason)), rights);
+    public RunSummary resumeRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
+        return RunSummary.of(commands.resumeRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
     }
 
     /** Retries the step that needs attention. */
     @POST
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Path("/{id}/retry")
     @Operation(summary = "Retry the step that needs attention")
-    public RunSummary retry(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(orders.retry(RunId.parse(id), Reason.of(reason)), rights);
+    public RunSummary retryRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
+        return RunSummary.of(commands.retryRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
     }
 
     /** Undoes all steps in reverse order. Answers 409 after the point of no return. */
     @POST
-    @Needs(Permission.MOVE_UNDO)
+    @RequiresPermission(Permission.MOVE_UNDO)
     @Path("/{id}/rollback")
     @Operation(summary = "Roll back all steps, last one first. 409 after the point of no return")
-    public RunSummary rollBack(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(orders.rollBack(RunId.parse(id), Reason.of(reason)), rights);
+    public RunSummary rollBackRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
+        return RunSummary.of(commands.rollBackRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
     }
 
     /** The request body for confirming a step, with an optional comment. */
@@ -129,14 +129,14 @@ class RunsResource {
 
     /** Confirms a gate, which is a step that waits for an operator. */
     @POST
-    @Needs(Permission.GATE_ANSWER)
+    @RequiresPermission(Permission.GATE_ANSWER)
     @Path("/{id}/steps/{step}/confirmation")
     @Operation(summary = "Confirm a step that waits for a person")
-    public RunDetail confirm(
+    public RunDetail confirmStep(
             @PathParam("id") String id, @PathParam("step") String step, @Nullable Confirmation confirmation) {
         String comment = confirmation == null || confirmation.comment() == null ? "" : confirmation.comment();
-        orders.confirm(RunId.parse(id), StepId.parse(step), comment);
-        return get(id);
+        commands.confirmStep(RunId.parse(id), StepId.parse(step), comment);
+        return getRun(id);
     }
 
     /**
@@ -148,16 +148,16 @@ class RunsResource {
             @Nullable String reason, @Nullable List<String> lose) {}
 
     @POST
-    @Needs(Permission.MOVE_OVERRIDE)
+    @RequiresPermission(Permission.MOVE_OVERRIDE)
     @Path("/{id}/steps/{step}/override")
     @Operation(
             summary =
                     "Mark the current step or its undo as done by hand. 409 if a guard objects, unless 'lose' names exactly what will be lost")
-    public RunDetail override(
+    public RunDetail overrideStep(
             @PathParam("id") String id, @PathParam("step") String step, @Nullable OverrideRequest request) {
-        OverrideRequest given = request == null ? new OverrideRequest(null, null) : request;
-        overrides.override(RunId.parse(id), StepId.parse(step), given.lose(), given.reason());
-        return get(id);
+        OverrideRequest requestOrEmpty = request == null ? new OverrideRequest(null, null) : request;
+        overrides.overrideStep(RunId.parse(id), StepId.parse(step), requestOrEmpty.lose(), requestOrEmpty.reason());
+        return getRun(id);
     }
 
     /**
@@ -169,21 +169,21 @@ class RunsResource {
             @Nullable String reason, @Nullable List<String> names) {}
 
     @POST
-    @Needs(Permission.MOVE_OVERRIDE)
+    @RequiresPermission(Permission.MOVE_OVERRIDE)
     @Path("/{id}/waivers")
     @Operation(summary = "Leave named clients, groups or tables out of the run's checks")
-    public RunDetail waive(@PathParam("id") String id, @Nullable WaiverRequest request) {
-        WaiverRequest given = request == null ? new WaiverRequest(null, null) : request;
-        overrides.waive(RunId.parse(id), given.names(), given.reason());
-        return get(id);
+    public RunDetail waiveObjections(@PathParam("id") String id, @Nullable WaiverRequest request) {
+        WaiverRequest requestOrEmpty = request == null ? new WaiverRequest(null, null) : request;
+        overrides.waiveObjections(RunId.parse(id), requestOrEmpty.names(), requestOrEmpty.reason());
+        return getRun(id);
     }
 
     @POST
-    @Needs(Permission.MOVE_OVERRIDE)
+    @RequiresPermission(Permission.MOVE_OVERRIDE)
     @Path("/{id}/abandon")
     @Operation(summary = "End a run where it stands, release its leases and list what is left. Nothing is deleted")
-    public RunDetail abandon(@PathParam("id") String id, @Nullable Reason reason) {
-        overrides.abandon(RunId.parse(id), Reason.of(reason));
-        return get(id);
+    public RunDetail abandonRun(@PathParam("id") String id, @Nullable Reason reason) {
+        overrides.abandonRun(RunId.parse(id), Reason.textOrEmpty(reason));
+        return getRun(id);
     }
 }

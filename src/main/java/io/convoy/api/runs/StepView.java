@@ -49,7 +49,7 @@ public record StepView(
 
     public static StepView of(StepReport step, Instant now) {
         List<Attempt> attempts = step.attempts();
-        Optional<Attempt> last = attempts.stream().reduce((first, second) -> second);
+        Optional<Attempt> lastAttempt = attempts.stream().reduce((first, second) -> second);
         return new StepView(
                 step.planned().id().value(),
                 step.planned().phase(),
@@ -57,21 +57,21 @@ public record StepView(
                 step.planned().apply().tag(),
                 step.planned().undo().step().map(Step::tag),
                 step.status().name(),
-                last.map(latest -> seconds(attempts, latest, now)).orElse(0.0),
+                lastAttempt.map(latestAttempt -> computeElapsedSeconds(attempts, latestAttempt, now)).orElse(0.0),
                 step.planned().expected(),
                 step.planned().limit(),
-                last.filter(Attempt::isOpen).flatMap(Attempt::progress),
-                last.filter(attempt -> !attempt.isOpen()).map(Attempt::notes).orElse(List.of()),
+                lastAttempt.filter(Attempt::isOpen).flatMap(Attempt::progress),
+                lastAttempt.filter(attempt -> !attempt.isOpen()).map(Attempt::notes).orElse(List.of()),
                 attempts.stream().map(StepView::of).toList());
     }
 
-    private static double seconds(List<Attempt> attempts, Attempt latest, Instant now) {
-        Instant begun = attempts.stream()
-                .filter(attempt -> attempt.direction() == latest.direction())
+    private static double computeElapsedSeconds(List<Attempt> attempts, Attempt latestAttempt, Instant now) {
+        Instant startedAt = attempts.stream()
+                .filter(attempt -> attempt.direction() == latestAttempt.direction())
                 .map(Attempt::startedAt)
                 .min(Instant::compareTo)
-                .orElse(latest.startedAt());
-        return Duration.between(begun, latest.endedAt().orElse(now)).toMillis() / 1000.0;
+                .orElse(latestAttempt.startedAt());
+        return Duration.between(startedAt, latestAttempt.endedAt().orElse(now)).toMillis() / 1000.0;
     }
 
     private static AttemptView of(Attempt attempt) {

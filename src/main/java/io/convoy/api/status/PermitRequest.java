@@ -1,6 +1,6 @@
 package io.convoy.api.status;
 
-import io.convoy.api.http.Durations;
+import io.convoy.api.http.RequestDurations;
 import io.convoy.base.Refusal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ record PermitRequest(@Nullable String ttl, @Nullable String purpose) {
         if (ttl == null) {
             throw Refusal.invalidAt("/ttl", "ttl is missing: say for how long, as in PT60S");
         }
-        return Durations.parse(ttl, "/ttl");
+        return RequestDurations.parse(ttl, "/ttl");
     }
 
     String purposeOrEmpty() {

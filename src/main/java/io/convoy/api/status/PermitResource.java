@@ -1,12 +1,12 @@
 package io.convoy.api.status;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Forbidden;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.MissingPermissionException;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.permits.Permit;
@@ -39,42 +39,42 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "For automation")
 class PermitResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final NodeStatusService statuses;
     private final SchemaPermits permits;
     private final CallerIdentity caller;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
     PermitResource(
-            Clusters clusters,
+            ClusterLookup clusters,
             NodeStatusService statuses,
             SchemaPermits permits,
             CallerIdentity caller,
-            CallerRights rights) {
+            CallerPermissions permissions) {
         this.clusters = clusters;
         this.statuses = statuses;
         this.permits = permits;
         this.caller = caller;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     @GET
-    @Needs(Permission.PERMIT_TAKE)
+    @RequiresPermission(Permission.PERMIT_TAKE)
     @Operation(summary = "Open permits, oldest first: all of them if you may manage them, otherwise only your own")
-    public Page<PermitBody> open(
+    public Page<PermitBody> listOpenPermits(
             @PathParam("name") String name,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
-        ClusterName cluster = clusters.named(name).cluster().name();
-        List<PermitBody> open = permits.listOpen(cluster).stream()
-                .filter(this::isManaged)
+        ClusterName cluster = clusters.requireCluster(name).cluster().name();
+        List<PermitBody> openPermits = permits.listOpen(cluster).stream()
+                .filter(this::canManage)
                 .map(PermitBody::of)
                 .toList();
-        return Paging.of(limit, after).of(open, PermitBody::id);
+        return Paging.of(limit, after).selectPage(openPermits, PermitBody::id);
     }
 
     @POST
-    @Needs(Permission.PERMIT_TAKE)
+    @RequiresPermission(Permission.PERMIT_TAKE)
     @Operation(
             summary = "Ask for a permit to create, drop, truncate or alter tables, or to change roles",
             description =
@@ -83,17 +83,17 @@ class PermitResource {
     @APIResponse(responseCode = "201", description = "A PermitBody")
     @APIResponse(responseCode = "422", description = "ttl is not between PT10S and PT1H, or purpose is missing")
     @APIResponse(responseCode = "423", description = "Not now. Ask again after the seconds in Retry-After")
-    public Response grant(
+    public Response acquirePermit(
             @PathParam("name") String name,
             @HeaderParam("Idempotency-Key") @Nullable String key,
             @Nullable PermitRequest request,
             @Context UriInfo uri) {
-        PermitRequest asked = request == null ? new PermitRequest(null, null) : request;
-        Cluster cluster = clusters.named(name).cluster();
-        SchemaPermits.validateRequest(asked.timeToLive(), asked.purposeOrEmpty());
-        UUID id = key == null ? UUID.randomUUID() : idOf(key, cluster.name());
-        Permit permit = permits.findPreviousGrant(id, cluster.name(), asked.purposeOrEmpty())
-                .orElseGet(() -> granted(id, cluster, asked));
+        PermitRequest requestOrEmpty = request == null ? new PermitRequest(null, null) : request;
+        Cluster cluster = clusters.requireCluster(name).cluster();
+        SchemaPermits.validateRequest(requestOrEmpty.timeToLive(), requestOrEmpty.purposeOrEmpty());
+        UUID id = key == null ? UUID.randomUUID() : derivePermitId(key, cluster.name());
+        Permit permit = permits.findPreviousGrant(id, cluster.name(), requestOrEmpty.purposeOrEmpty())
+                .orElseGet(() -> grantNewPermit(id, cluster, requestOrEmpty));
         return Response.created(uri.getAbsolutePathBuilder()
                         .path(permit.id().toString())
                         .build())
@@ -102,17 +102,17 @@ class PermitResource {
     }
 
     /** Derives a permit id that is the same for the same caller, cluster and idempotency key. */
-    private UUID idOf(String key, ClusterName cluster) {
-        String request = caller.actor().person() + "\n" + cluster + "\n" + key;
-        return UUID.nameUUIDFromBytes(request.getBytes(StandardCharsets.UTF_8));
+    private UUID derivePermitId(String idempotencyKey, ClusterName cluster) {
+        String seed = caller.actor().person() + "\n" + cluster + "\n" + idempotencyKey;
+        return UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Permit granted(UUID id, Cluster cluster, PermitRequest asked) {
-        refuseWhileNotAllowed(cluster);
-        return permits.grant(id, cluster.name(), asked.timeToLive(), asked.purposeOrEmpty(), caller.actor());
+    private Permit grantNewPermit(UUID id, Cluster cluster, PermitRequest requestOrEmpty) {
+        requireSchemaChangesAllowed(cluster);
+        return permits.grant(id, cluster.name(), requestOrEmpty.timeToLive(), requestOrEmpty.purposeOrEmpty(), caller.actor());
     }
 
-    private void refuseWhileNotAllowed(Cluster cluster) {
+    private void requireSchemaChangesAllowed(Cluster cluster) {
         SchemaPermission permission = statuses.readCurrent(cluster).schemaChanges();
         if (!permission.allowed()) {
             throw Refusal.locked(permission.reason(), permission.retryAfter());
@@ -120,7 +120,7 @@ class PermitResource {
     }
 
     @PUT
-    @Needs(Permission.PERMIT_TAKE)
+    @RequiresPermission(Permission.PERMIT_TAKE)
     @Path("/{id}")
     @Operation(summary = "Renew an open permit: it now expires after ttl")
     @APIResponse(responseCode = "200", description = "A PermitBody")
@@ -128,44 +128,44 @@ class PermitResource {
     @APIResponse(
             responseCode = "423",
             description = "Schema changes are not allowed now. The permit keeps its end time")
-    public PermitBody renew(
+    public PermitBody renewPermit(
             @PathParam("name") String name, @PathParam("id") String id, @Nullable PermitRequest request) {
-        PermitRequest asked = request == null ? new PermitRequest(null, null) : request;
-        Cluster cluster = clusters.named(name).cluster();
-        UUID permit = parse(id);
-        refuseOthers(cluster.name(), permit);
-        SchemaPermits.validateTimeToLive(asked.timeToLive());
+        PermitRequest requestOrEmpty = request == null ? new PermitRequest(null, null) : request;
+        Cluster cluster = clusters.requireCluster(name).cluster();
+        UUID permitId = parsePermitId(id);
+        requireManageablePermit(cluster.name(), permitId);
+        SchemaPermits.validateTimeToLive(requestOrEmpty.timeToLive());
         // An unknown or expired permit gets its specific error, regardless of the state of the nodes.
-        if (permits.listOpen(cluster.name()).stream().anyMatch(open -> open.id().equals(permit))) {
-            refuseWhileNotAllowed(cluster);
+        if (permits.listOpen(cluster.name()).stream().anyMatch(openPermit -> openPermit.id().equals(permitId))) {
+            requireSchemaChangesAllowed(cluster);
         }
-        return PermitBody.of(permits.renew(cluster.name(), permit, asked.timeToLive(), caller.actor()));
+        return PermitBody.of(permits.renew(cluster.name(), permitId, requestOrEmpty.timeToLive(), caller.actor()));
     }
 
     @DELETE
-    @Needs(Permission.PERMIT_TAKE)
+    @RequiresPermission(Permission.PERMIT_TAKE)
     @Path("/{id}")
     @Operation(summary = "Return a permit. Repeating the request does no harm")
     @APIResponse(responseCode = "204", description = "The permit was returned")
-    public void giveBack(@PathParam("name") String name, @PathParam("id") String id) {
-        ClusterName cluster = clusters.named(name).cluster().name();
-        refuseOthers(cluster, parse(id));
-        permits.returnPermit(cluster, parse(id), caller.actor());
+    public void releasePermit(@PathParam("name") String name, @PathParam("id") String id) {
+        ClusterName cluster = clusters.requireCluster(name).cluster().name();
+        requireManageablePermit(cluster, parsePermitId(id));
+        permits.returnPermit(cluster, parsePermitId(id), caller.actor());
     }
 
-    private void refuseOthers(ClusterName cluster, UUID id) {
-        if (!permits.find(cluster, id).map(this::isManaged).orElse(true)) {
-            throw new Forbidden(Permission.PERMIT_MANAGE, "This permit belongs to someone else");
+    private void requireManageablePermit(ClusterName cluster, UUID id) {
+        if (!permits.find(cluster, id).map(this::canManage).orElse(true)) {
+            throw new MissingPermissionException(Permission.PERMIT_MANAGE, "This permit belongs to someone else");
         }
     }
 
     /** Returns whether the caller holds the permit or may manage all permits of its cluster. */
-    private boolean isManaged(Permit permit) {
+    private boolean canManage(Permit permit) {
         return permit.holder().person().equals(caller.actor().person())
-                || rights.allow(Permission.PERMIT_MANAGE, permit.cluster());
+                || permissions.hasPermission(Permission.PERMIT_MANAGE, permit.cluster());
     }
 
-    private static UUID parse(String id) {
+    private static UUID parsePermitId(String id) {
         try {
             return UUID.fromString(id);
         } catch (IllegalArgumentException e) {

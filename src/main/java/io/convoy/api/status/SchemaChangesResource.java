@@ -1,7 +1,7 @@
 package io.convoy.api.status;
 
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.permits.SchemaPermission;
 import io.convoy.identity.roles.Permission;
@@ -21,16 +21,16 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "For automation")
 class SchemaChangesResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final NodeStatusService statuses;
 
-    SchemaChangesResource(Clusters clusters, NodeStatusService statuses) {
+    SchemaChangesResource(ClusterLookup clusters, NodeStatusService statuses) {
         this.clusters = clusters;
         this.statuses = statuses;
     }
 
     @GET
-    @Needs(Permission.STATUS_READ)
+    @RequiresPermission(Permission.STATUS_READ)
     @Operation(
             summary = "Whether tables may be dropped, truncated or altered now",
             description = "The answer can change right after a yes. To be sure, take a permit.")
@@ -38,8 +38,8 @@ class SchemaChangesResource {
     @APIResponse(
             responseCode = "423",
             description = "No, or Convoy does not know. Ask again after the seconds in Retry-After")
-    public SchemaChangesBody schemaChanges(@PathParam("name") String name) {
-        ClusterStatus status = statuses.readCurrent(clusters.named(name).cluster());
+    public SchemaChangesBody checkSchemaChanges(@PathParam("name") String name) {
+        ClusterStatus status = statuses.readCurrent(clusters.requireCluster(name).cluster());
         SchemaPermission permission = status.schemaChanges();
         if (!permission.allowed()) {
             throw Refusal.locked(permission.reason(), permission.retryAfter());

@@ -1,8 +1,8 @@
 package io.convoy.api.status;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.freeze.OperatorFreezes;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "For automation")
 class SchemaFreezeResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final OperatorFreezes freezes;
     private final SchemaPermits permits;
     private final CallerIdentity caller;
 
-    SchemaFreezeResource(Clusters clusters, OperatorFreezes freezes, SchemaPermits permits, CallerIdentity caller) {
+    SchemaFreezeResource(ClusterLookup clusters, OperatorFreezes freezes, SchemaPermits permits, CallerIdentity caller) {
         this.clusters = clusters;
         this.freezes = freezes;
         this.permits = permits;
@@ -47,18 +47,18 @@ class SchemaFreezeResource {
             @Nullable String reason, @Nullable Instant until) {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "The operator's schema freeze, and whether the nodes enforce it")
     @APIResponse(responseCode = "200", description = "A SchemaFreezeBody")
     @APIResponse(responseCode = "404", description = "No operator has frozen the schema")
-    public SchemaFreezeBody find(@PathParam("name") String name) {
-        ClusterName cluster = clusters.named(name).cluster().name();
+    public SchemaFreezeBody getFreeze(@PathParam("name") String name) {
+        ClusterName cluster = clusters.requireCluster(name).cluster().name();
         return toBody(freezes.find(cluster)
                 .orElseThrow(() -> Refusal.notFound("No operator has frozen the schema of " + cluster)));
     }
 
     @PUT
-    @Needs(Permission.SCHEMA_FREEZE)
+    @RequiresPermission(Permission.SCHEMA_FREEZE)
     @Operation(
             summary = "Freeze the schema until a given time, or change the freeze's reason and end",
             description =
@@ -66,8 +66,8 @@ class SchemaFreezeResource {
     @APIResponse(responseCode = "200", description = "A SchemaFreezeBody")
     @APIResponse(responseCode = "409", description = "It is not a Cassandra cluster")
     @APIResponse(responseCode = "422", description = "reason is missing, or until is not within the next 14 days")
-    public SchemaFreezeBody set(@PathParam("name") String name, @Nullable SchemaFreezeRequest request) {
-        Cluster cluster = clusters.named(name).cluster();
+    public SchemaFreezeBody setFreeze(@PathParam("name") String name, @Nullable SchemaFreezeRequest request) {
+        Cluster cluster = clusters.requireCluster(name).cluster();
         if (request == null || request.until() == null) {
             throw Refusal.invalidAt("/until", "until is missing: say when the freeze ends, as in 2027-01-31T06:00:00Z");
         }
@@ -76,15 +76,15 @@ class SchemaFreezeResource {
     }
 
     @DELETE
-    @Needs(Permission.SCHEMA_FREEZE)
+    @RequiresPermission(Permission.SCHEMA_FREEZE)
     @Operation(summary = "End the operator's freeze early; a run's freeze stays. Repeating the request does no harm")
     @APIResponse(responseCode = "204", description = "The freeze has ended")
     @APIResponse(
             responseCode = "202",
             description = "It ends as soon as Convoy can restore the guardrails of the nodes")
-    public Response lift(@PathParam("name") String name) {
-        boolean isGone = freezes.liftFreeze(clusters.named(name).cluster(), caller.actor());
-        return (isGone ? Response.noContent() : Response.accepted()).build();
+    public Response liftFreeze(@PathParam("name") String name) {
+        boolean isLifted = freezes.liftFreeze(clusters.requireCluster(name).cluster(), caller.actor());
+        return (isLifted ? Response.noContent() : Response.accepted()).build();
     }
 
     private SchemaFreezeBody toBody(OperatorFreeze freeze) {

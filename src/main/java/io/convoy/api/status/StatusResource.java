@@ -1,8 +1,8 @@
 package io.convoy.api.status;
 
-import io.convoy.api.http.KnownVersion;
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.http.ClientStatusVersions;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.nodestatus.ClusterStatus;
@@ -34,18 +34,18 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "For automation")
 class StatusResource {
 
-    private final Clusters clusters;
+    private final ClusterLookup clusters;
     private final NodeStatusService statuses;
-    private final StatusAnswers answers;
+    private final StatusResponseWriter responseWriter;
 
-    StatusResource(Clusters clusters, NodeStatusService statuses, StatusAnswers answers) {
+    StatusResource(ClusterLookup clusters, NodeStatusService statuses, StatusResponseWriter responseWriter) {
         this.clusters = clusters;
         this.statuses = statuses;
-        this.answers = answers;
+        this.responseWriter = responseWriter;
     }
 
     @GET
-    @Needs(Permission.STATUS_READ)
+    @RequiresPermission(Permission.STATUS_READ)
     @Produces(MediaType.APPLICATION_JSON)
     @Blocking
     @Operation(
@@ -57,28 +57,28 @@ class StatusResource {
     @APIResponse(responseCode = "200", description = "A ClusterStatusBody; its version is the ETag")
     @APIResponse(responseCode = "304", description = "Nothing has changed since the ETag in If-None-Match")
     @APIResponse(responseCode = "404", description = "No such cluster")
-    public Uni<Response> status(
+    public Uni<Response> getStatus(
             @PathParam("name") String name,
             @QueryParam("wait") @Nullable String wait,
             @QueryParam("since") @Nullable String since,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
-        Duration longest = Optional.ofNullable(wait).map(LongPoll::parse).orElse(Duration.ZERO);
-        KnownVersion known = KnownVersion.of(since, ifNoneMatch);
-        Cluster cluster = clusters.named(name).cluster();
-        return statuses.awaitChange(cluster, known.orNone(), longest).map(status -> answers.of(status, known));
+        Duration timeout = Optional.ofNullable(wait).map(LongPollQuery::parseTimeout).orElse(Duration.ZERO);
+        ClientStatusVersions clientVersions = ClientStatusVersions.of(since, ifNoneMatch);
+        Cluster cluster = clusters.requireCluster(name).cluster();
+        return statuses.awaitChange(cluster, clientVersions.newestKnownVersion(), timeout).map(status -> responseWriter.toResponse(status, clientVersions));
     }
 
     @GET
-    @Needs(Permission.STATUS_READ)
+    @RequiresPermission(Permission.STATUS_READ)
     @Produces("text/event-stream;qs=0.5")
     @Blocking
     @Operation(summary = "The same as a stream of events: one now, one for each new version, and one every ttlSeconds")
-    public Multi<OutboundSseEvent> stream(@PathParam("name") String name, @Context Sse sse) {
-        Cluster cluster = clusters.named(name).cluster();
-        return statuses.streamChanges(cluster).map(status -> event(status, sse));
+    public Multi<OutboundSseEvent> streamStatus(@PathParam("name") String name, @Context Sse sse) {
+        Cluster cluster = clusters.requireCluster(name).cluster();
+        return statuses.streamChanges(cluster).map(status -> toEvent(status, sse));
     }
 
-    private static OutboundSseEvent event(ClusterStatus status, Sse sse) {
+    private static OutboundSseEvent toEvent(ClusterStatus status, Sse sse) {
         return sse.newEventBuilder()
                 .id(String.valueOf(status.version()))
                 .name("status")

@@ -16,18 +16,18 @@ import java.util.TreeMap;
  * One day of the calendar page with its entries, in the user's time zone. Entries that started before the visible range
  * appear on its first day.
  */
-record CalendarDay(LocalDate date, List<Line> lines) {
+record CalendarDay(LocalDate date, List<CalendarLine> lines) {
 
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE d MMMM uuuu", Locale.UK);
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.UK);
-    private static final DateTimeFormatter FAR = DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.UK);
+    private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("EEEE d MMMM uuuu", Locale.UK);
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm", Locale.UK);
+    private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.UK);
 
     /**
      * One entry of a day.
      *
      * @param time the entry's time or time range in the user's time zone
      */
-    record Line(String time, CalendarEntry entry) {
+    record CalendarLine(String time, CalendarEntry entry) {
 
         public String kind() {
             return entry.kind().words();
@@ -42,35 +42,35 @@ record CalendarDay(LocalDate date, List<Line> lines) {
         }
     }
 
-    static List<CalendarDay> of(List<CalendarEntry> entries, Span view, ZoneId zone) {
-        TreeMap<LocalDate, List<CalendarEntry>> days =
-                entries.stream().collect(groupingBy(entry -> day(entry, view, zone), TreeMap::new, toList()));
-        return days.entrySet().stream()
+    static List<CalendarDay> groupByDay(List<CalendarEntry> entries, Span visibleRange, ZoneId zone) {
+        TreeMap<LocalDate, List<CalendarEntry>> entriesByDay =
+                entries.stream().collect(groupingBy(entry -> displayDate(entry, visibleRange, zone), TreeMap::new, toList()));
+        return entriesByDay.entrySet().stream()
                 .map(day -> new CalendarDay(
                         day.getKey(),
                         day.getValue().stream()
-                                .map(entry -> new Line(time(entry, zone), entry))
+                                .map(entry -> new CalendarLine(formatTime(entry, zone), entry))
                                 .toList()))
                 .toList();
     }
 
-    private static LocalDate day(CalendarEntry entry, Span view, ZoneId zone) {
-        boolean before = entry.span().from().isBefore(view.from());
-        return LocalDate.ofInstant(before ? view.from() : entry.span().from(), zone);
+    private static LocalDate displayDate(CalendarEntry entry, Span visibleRange, ZoneId zone) {
+        boolean startsBeforeRange = entry.span().from().isBefore(visibleRange.from());
+        return LocalDate.ofInstant(startsBeforeRange ? visibleRange.from() : entry.span().from(), zone);
     }
 
-    private static String time(CalendarEntry entry, ZoneId zone) {
+    private static String formatTime(CalendarEntry entry, ZoneId zone) {
         var from = entry.span().from().atZone(zone);
         var to = entry.span().to().atZone(zone);
         if (entry.cluster().isPresent()) {
-            return TIME.format(from);
+            return TIME_FORMAT.format(from);
         }
         return from.toLocalDate().equals(to.toLocalDate())
-                ? TIME.format(from) + "–" + TIME.format(to)
-                : FAR.format(from) + " – " + FAR.format(to);
+                ? TIME_FORMAT.format(from) + "–" + TIME_FORMAT.format(to)
+                : DATE_TIME_FORMAT.format(from) + " – " + DATE_TIME_FORMAT.format(to);
     }
 
     public String title() {
-        return DAY.format(date);
+        return DAY_FORMAT.format(date);
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.ui.calendar;
 
-import io.convoy.api.http.Needs;
-import io.convoy.api.program.CalendarAddresses;
-import io.convoy.api.program.SeenTimeline;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.program.CalendarFeedIssuer;
+import io.convoy.api.program.VisibleTimeline;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class CalendarResource {
 
-    private static final int DAYS = 14;
+    private static final int DAYS_PER_PAGE = 14;
 
-    private final Pages pages;
-    private final SeenTimeline timelines;
-    private final CalendarAddresses addresses;
+    private final PageSupport pages;
+    private final VisibleTimeline timelines;
+    private final CalendarFeedIssuer feedIssuer;
 
-    CalendarResource(Pages pages, SeenTimeline timelines, CalendarAddresses addresses) {
+    CalendarResource(PageSupport pages, VisibleTimeline timelines, CalendarFeedIssuer feedIssuer) {
         this.pages = pages;
         this.timelines = timelines;
-        this.addresses = addresses;
+        this.feedIssuer = feedIssuer;
     }
 
     /** The template for two weeks of the calendar. */
@@ -50,23 +50,23 @@ class CalendarResource {
 
     /** The template that shows the URL of a new calendar feed. The URL is shown only once. */
     @CheckedTemplate(basePath = "calendar", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record FeedPage(PageView page, CalendarAddresses.Feed feed) implements TemplateInstance {}
+    record FeedPage(PageView page, CalendarFeedIssuer.Feed feed) implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page(@QueryParam("from") @Nullable String from) {
-        PageView page = pages.of(Section.CALENDAR, "Calendar");
-        LocalDate first = day(from, LocalDate.ofInstant(page.now(), page.zone()));
-        LocalDate end = first.plusDays(DAYS);
-        Span view = new Span(
-                first.atStartOfDay(page.zone()).toInstant(),
-                end.atStartOfDay(page.zone()).toInstant());
+    public TemplateInstance showCalendar(@QueryParam("from") @Nullable String from) {
+        PageView page = pages.createView(Section.CALENDAR, "Calendar");
+        LocalDate firstDay = parseDateOrToday(from, LocalDate.ofInstant(page.now(), page.zone()));
+        LocalDate endDay = firstDay.plusDays(DAYS_PER_PAGE);
+        Span visibleRange = new Span(
+                firstDay.atStartOfDay(page.zone()).toInstant(),
+                endDay.atStartOfDay(page.zone()).toInstant());
         return new CalendarPage(
-                page, CalendarDay.of(timelines.days(view), view, page.zone()), first.minusDays(DAYS), end);
+                page, CalendarDay.groupByDay(timelines.listCalendarEntries(visibleRange), visibleRange, page.zone()), firstDay.minusDays(DAYS_PER_PAGE), endDay);
     }
 
-    private static LocalDate day(@Nullable String text, LocalDate today) {
+    private static LocalDate parseDateOrToday(@Nullable String text, LocalDate today) {
         try {
             return text == null || !text.matches("\\d{4}-.*") ? today : LocalDate.parse(text);
         } catch (DateTimeException e) {
@@ -76,10 +76,10 @@ class CalendarResource {
 
     @POST
     @Path("/feed")
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance subscribe(@Context UriInfo uri) {
+    public TemplateInstance createFeed(@Context UriInfo uri) {
         return new FeedPage(
-                pages.of(Section.CALENDAR, "Subscribe to the calendar").still(), addresses.create(uri));
+                pages.createView(Section.CALENDAR, "Subscribe to the calendar").withoutLiveUpdates(), feedIssuer.issueFeed(uri));
     }
 }

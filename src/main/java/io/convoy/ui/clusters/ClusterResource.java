@@ -1,16 +1,16 @@
 package io.convoy.ui.clusters;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.api.inventory.Clusters;
-import io.convoy.api.inventory.FleetList;
-import io.convoy.api.program.SeenExplanations;
+import io.convoy.api.inventory.ClusterLookup;
+import io.convoy.api.inventory.VisibleClusters;
+import io.convoy.api.program.VisibleExplanations;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -30,19 +30,19 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.TEXT_HTML)
 class ClusterResource {
 
-    private final Pages pages;
-    private final Clusters clusters;
-    private final FleetList fleet;
-    private final SeenExplanations explanations;
-    private final ClusterRecords records;
+    private final PageSupport pages;
+    private final ClusterLookup clusters;
+    private final VisibleClusters fleet;
+    private final VisibleExplanations explanations;
+    private final ClusterViewLoader viewLoader;
 
     ClusterResource(
-            Pages pages, Clusters clusters, FleetList fleet, SeenExplanations explanations, ClusterRecords records) {
+            PageSupport pages, ClusterLookup clusters, VisibleClusters fleet, VisibleExplanations explanations, ClusterViewLoader viewLoader) {
         this.pages = pages;
         this.clusters = clusters;
         this.fleet = fleet;
         this.explanations = explanations;
-        this.records = records;
+        this.viewLoader = viewLoader;
     }
 
     /** The template of the cluster page: its migration status, nodes, plans and runs. */
@@ -50,14 +50,14 @@ class ClusterResource {
     record ClusterPage(PageView page, ClusterView view) implements TemplateInstance {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public TemplateInstance page(@PathParam("name") String text) {
-        StoredCluster stored = clusters.named(text);
+    public TemplateInstance showCluster(@PathParam("name") String text) {
+        StoredCluster stored = clusters.requireCluster(text);
         ClusterName name = stored.cluster().name();
-        PageView page = pages.of(Section.FLEET, name.value());
+        PageView page = pages.createView(Section.FLEET, name.value());
         return new ClusterPage(
-                page, records.view(stored.cluster(), fleet.summary(stored.cluster()), explanations.of(name)));
+                page, viewLoader.loadView(stored.cluster(), fleet.summarizeCluster(stored.cluster()), explanations.explainCluster(name)));
     }
 
     /**
@@ -72,13 +72,13 @@ class ClusterResource {
     /** Lists the cluster's clients. This is a separate page because it queries the live cluster. */
     @GET
     @Path("/clients")
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public TemplateInstance clients(@PathParam("name") String text) {
-        Cluster cluster = clusters.named(text).cluster();
+    public TemplateInstance showClients(@PathParam("name") String text) {
+        Cluster cluster = clusters.requireCluster(text).cluster();
         return new ClientsPage(
-                pages.of(Section.FLEET, "Who uses " + cluster.name()).still(),
-                fleet.summary(cluster),
-                records.clients(cluster));
+                pages.createView(Section.FLEET, "Who uses " + cluster.name()).withoutLiveUpdates(),
+                fleet.summarizeCluster(cluster),
+                viewLoader.listClients(cluster));
     }
 }

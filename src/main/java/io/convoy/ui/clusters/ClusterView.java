@@ -10,7 +10,7 @@ import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
-import io.convoy.ui.page.Look;
+import io.convoy.ui.page.StateStyle;
 import io.convoy.ui.page.PageView;
 import io.convoy.wave.people.Explanation;
 import java.time.Instant;
@@ -39,19 +39,19 @@ record ClusterView(
         List<ClusterHistory.ImportedChange> history) {
 
     /** One row in the list of the cluster's runs. */
-    record RunRow(Run run) {
-        public Look look() {
-            return Look.ofRun(run.state().word());
+    record ClusterRunRow(Run run) {
+        public StateStyle look() {
+            return StateStyle.ofRun(run.state().word());
         }
     }
 
-    public Look look() {
-        return Look.ofRun(cluster.state());
+    public StateStyle look() {
+        return StateStyle.ofRun(cluster.state());
     }
 
     /** Returns the formatted data size, or an empty string if it is unknown. */
     public String size() {
-        return cluster.dataSize() == null ? "" : PageView.sizeWords(cluster.dataSize());
+        return cluster.dataSize() == null ? "" : PageView.formatSize(cluster.dataSize());
     }
 
     public @Nullable OperatorFreeze freeze() {
@@ -62,8 +62,8 @@ record ClusterView(
         return cluster.kind().equals(ClusterKind.CASSANDRA.word());
     }
 
-    public Topology topology() {
-        return Topology.of(status.nodes());
+    public TopologyView topology() {
+        return TopologyView.of(status.nodes());
     }
 
     public @Nullable Instant expectedStart() {
@@ -74,8 +74,8 @@ record ClusterView(
         return status.asOf().orElse(null);
     }
 
-    public List<RunRow> runRows() {
-        return runs.stream().map(RunRow::new).toList();
+    public List<ClusterRunRow> runRows() {
+        return runs.stream().map(ClusterRunRow::new).toList();
     }
 
     /** Returns the active run, or null if there is none. */
@@ -84,7 +84,7 @@ record ClusterView(
     }
 
     public boolean isApproved(PlanRevision revision) {
-        return approval.filter(standing -> standing.revision() == revision.revision())
+        return approval.filter(activeApproval -> activeApproval.revision() == revision.revision())
                 .isPresent();
     }
 }

@@ -1,13 +1,13 @@
 package io.convoy.ui.clusters;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Durations;
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.Clusters;
+import io.convoy.api.http.RequestDurations;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class FreezeResource {
 
-    private final Pages pages;
-    private final Clusters clusters;
+    private final PageSupport pages;
+    private final ClusterLookup clusters;
     private final OperatorFreezes freezes;
     private final CallerIdentity caller;
     private final Clock clock;
 
-    FreezeResource(Pages pages, Clusters clusters, OperatorFreezes freezes, CallerIdentity caller, Clock clock) {
+    FreezeResource(PageSupport pages, ClusterLookup clusters, OperatorFreezes freezes, CallerIdentity caller, Clock clock) {
         this.pages = pages;
         this.clusters = clusters;
         this.freezes = freezes;
@@ -44,27 +44,27 @@ class FreezeResource {
 
     @POST
     @Path("/freeze")
-    @Needs(Permission.SCHEMA_FREEZE)
+    @RequiresPermission(Permission.SCHEMA_FREEZE)
     @Operation(hidden = true)
     public Response freeze(
             @PathParam("name") String name,
             @FormParam("reason") @Nullable String reason,
             @FormParam("duration") @Nullable String duration) {
-        Cluster cluster = clusters.named(name).cluster();
-        Instant until = clock.instant().plus(Durations.parse(Objects.requireNonNullElse(duration, ""), "/duration"));
-        freezes.setFreeze(cluster, Pages.reason(reason), until, caller.actor());
-        return pages.next("/ui/clusters/" + cluster.name(), "The schema is frozen");
+        Cluster cluster = clusters.requireCluster(name).cluster();
+        Instant until = clock.instant().plus(RequestDurations.parse(Objects.requireNonNullElse(duration, ""), "/duration"));
+        freezes.setFreeze(cluster, PageSupport.requireReason(reason), until, caller.actor());
+        return pages.redirectWithMessage("/ui/clusters/" + cluster.name(), "The schema is frozen");
     }
 
     @POST
     @Path("/unfreeze")
-    @Needs(Permission.SCHEMA_FREEZE)
+    @RequiresPermission(Permission.SCHEMA_FREEZE)
     @Operation(hidden = true)
     public Response unfreeze(@PathParam("name") String name) {
-        Cluster cluster = clusters.named(name).cluster();
-        boolean isGone = freezes.liftFreeze(cluster, caller.actor());
-        return pages.next(
+        Cluster cluster = clusters.requireCluster(name).cluster();
+        boolean isLifted = freezes.liftFreeze(cluster, caller.actor());
+        return pages.redirectWithMessage(
                 "/ui/clusters/" + cluster.name(),
-                isGone ? "The freeze is lifted" : "The freeze ends as soon as the nodes answer");
+                isLifted ? "The freeze is lifted" : "The freeze ends as soon as the nodes answer");
     }
 }

@@ -13,16 +13,16 @@ enum BulkAction {
 
     private final String title;
     private final Permission permission;
-    private final boolean asksWhy;
-    private final String order;
-    private final String done;
+    private final boolean requiresReason;
+    private final String buttonFormat;
+    private final String resultFormat;
 
-    BulkAction(String title, Permission permission, boolean asksWhy, String order, String done) {
+    BulkAction(String title, Permission permission, boolean requiresReason, String buttonFormat, String resultFormat) {
         this.title = title;
         this.permission = permission;
-        this.asksWhy = asksWhy;
-        this.order = order;
-        this.done = done;
+        this.requiresReason = requiresReason;
+        this.buttonFormat = buttonFormat;
+        this.resultFormat = resultFormat;
     }
 
     String title() {
@@ -35,17 +35,17 @@ enum BulkAction {
 
     /** Returns whether the action requires a reason for the audit record. */
     boolean asksWhy() {
-        return asksWhy;
+        return requiresReason;
     }
 
     /** Returns the label of the button that applies the action to the described clusters. */
-    String order(String whom) {
-        return order.formatted(whom);
+    String order(String clustersText) {
+        return buttonFormat.formatted(clustersText);
     }
 
     /** Returns the confirmation that is shown after the action has been applied. */
-    String done(String whom) {
-        return done.formatted(whom);
+    String done(String clustersText) {
+        return resultFormat.formatted(clustersText);
     }
 
     /** Returns the action's name in URLs and forms. */

@@ -2,7 +2,7 @@ package io.convoy.ui.fleet;
 
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.api.inventory.FleetList;
+import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.base.Refusal;
 import jakarta.ws.rs.FormParam;
 import java.util.List;
@@ -25,9 +25,9 @@ record BulkForm(
         @FormParam("reason") @Nullable String reason) {
 
     /** A larger selection would take too long for one request. */
-    static final int MOST = 500;
+    static final int MAX_CLUSTERS = 500;
 
-    private static final int LONGEST_REASON = 500;
+    private static final int MAX_REASON_LENGTH = 500;
 
     public boolean isForAll() {
         return all != null && !all.isEmpty();
@@ -38,37 +38,37 @@ record BulkForm(
     }
 
     /** Returns the selected clusters in their current state. Clusters that have since been removed are omitted. */
-    List<ClusterSummary> chosen(FleetList fleet, ClusterFilter filter) {
+    List<ClusterSummary> chosen(VisibleClusters fleet, ClusterFilter filter) {
         Set<String> names = seen == null
                 ? Set.copyOf(clusters == null ? List.of() : clusters)
-                : BulkPreview.digests(seen).keySet();
-        List<ClusterSummary> chosen = isForAll()
-                ? fleet.find(filter)
-                : fleet.find(ClusterFilter.ALL).stream()
+                : BulkPreview.parseFingerprint(seen).keySet();
+        List<ClusterSummary> selected = isForAll()
+                ? fleet.findClusters(filter)
+                : fleet.findClusters(ClusterFilter.ALL).stream()
                         .filter(cluster -> names.contains(cluster.name()))
                         .toList();
-        if (chosen.isEmpty()) {
+        if (selected.isEmpty()) {
             throw Refusal.invalidAt("/cluster", "Choose at least one cluster");
         }
-        if (chosen.size() > MOST) {
+        if (selected.size() > MAX_CLUSTERS) {
             throw Refusal.invalidAt(
                     "/cluster",
-                    "These are " + chosen.size() + " clusters, and at most " + MOST
+                    "These are " + selected.size() + " clusters, and at most " + MAX_CLUSTERS
                             + " can be changed at once: narrow the filter. A whole wave or region is held with"
                             + " ./convoy hold");
         }
-        return chosen;
+        return selected;
     }
 
-    String reasonFor(BulkAction action) {
-        String said = reason == null ? "" : reason.strip();
-        if (action.asksWhy() && said.isEmpty()) {
+    String requireValidReason(BulkAction action) {
+        String strippedReason = reason == null ? "" : reason.strip();
+        if (action.asksWhy() && strippedReason.isEmpty()) {
             throw Refusal.invalidAt("/reason", "Say why: the reason is kept in the audit record");
         }
-        if (said.length() > LONGEST_REASON || said.indexOf('\0') >= 0) {
+        if (strippedReason.length() > MAX_REASON_LENGTH || strippedReason.indexOf('\0') >= 0) {
             throw Refusal.invalidAt(
-                    "/reason", "A reason has at most " + LONGEST_REASON + " characters, none of them U+0000");
+                    "/reason", "A reason has at most " + MAX_REASON_LENGTH + " characters, none of them U+0000");
         }
-        return said;
+        return strippedReason;
     }
 }

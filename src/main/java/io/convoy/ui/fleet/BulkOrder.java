@@ -23,15 +23,15 @@ record BulkOrder(BulkAction action, String wave) {
     }
 
     /** Returns the choices that the grants permit, including one for each wave. */
-    static List<BulkOrder> choices(Grants grants, List<Wave> waves) {
-        Stream<BulkOrder> ofClusters = Arrays.stream(BulkAction.values())
+    static List<BulkOrder> listPermitted(Grants grants, List<Wave> waves) {
+        Stream<BulkOrder> clusterActions = Arrays.stream(BulkAction.values())
                 .filter(action -> action != BulkAction.WAVE)
                 .filter(action -> !grants.findScopes(action.permission()).isEmpty())
                 .map(BulkOrder::new);
-        Stream<BulkOrder> ofWaves = grants.allows(BulkAction.WAVE.permission(), FleetLocation.FLEET)
+        Stream<BulkOrder> waveActions = grants.allows(BulkAction.WAVE.permission(), FleetLocation.FLEET)
                 ? waves.stream().map(wave -> new BulkOrder(BulkAction.WAVE, wave.name()))
                 : Stream.empty();
-        return Stream.concat(ofClusters, ofWaves).toList();
+        return Stream.concat(clusterActions, waveActions).toList();
     }
 
     /** Parses the format that {@link #value} writes. */
@@ -50,23 +50,23 @@ record BulkOrder(BulkAction action, String wave) {
     }
 
     public String title() {
-        return of(action.title());
+        return withWaveName(action.title());
     }
 
     /** Returns the button label, with the cluster's name or the number of clusters. */
     String words(List<ClusterName> clusters) {
-        return of(action.order(whom(clusters)));
+        return withWaveName(action.order(describeClusters(clusters)));
     }
 
     String done(List<ClusterName> clusters) {
-        return of(action.done(whom(clusters)));
+        return withWaveName(action.done(describeClusters(clusters)));
     }
 
-    private String of(String words) {
-        return wave.isEmpty() ? words : words + " " + wave;
+    private String withWaveName(String text) {
+        return wave.isEmpty() ? text : text + " " + wave;
     }
 
-    private static String whom(List<ClusterName> clusters) {
+    private static String describeClusters(List<ClusterName> clusters) {
         return clusters.size() == 1 ? clusters.get(0).value() : Plurals.format(clusters.size(), "cluster");
     }
 }

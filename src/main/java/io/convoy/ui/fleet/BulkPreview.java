@@ -17,7 +17,7 @@ import java.util.Map;
 record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
 
     /** The clusters that share one verdict. */
-    record Group(Verdict verdict, List<ClusterName> clusters) {}
+    record VerdictGroup(Verdict verdict, List<ClusterName> clusters) {}
 
     BulkPreview {
         verdicts = Collections.unmodifiableMap(new LinkedHashMap<>(verdicts));
@@ -38,20 +38,20 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
                 .toList();
     }
 
-    public List<Group> will() {
-        return groups().stream().filter(group -> group.verdict().possible()).toList();
+    public List<VerdictGroup> will() {
+        return groupByVerdict().stream().filter(group -> group.verdict().possible()).toList();
     }
 
-    public List<Group> leftOut() {
-        return groups().stream().filter(group -> !group.verdict().possible()).toList();
+    public List<VerdictGroup> leftOut() {
+        return groupByVerdict().stream().filter(group -> !group.verdict().possible()).toList();
     }
 
-    private List<Group> groups() {
+    private List<VerdictGroup> groupByVerdict() {
         return verdicts.entrySet().stream()
                 .collect(groupingBy(Map.Entry::getValue, LinkedHashMap::new, mapping(Map.Entry::getKey, toList())))
                 .entrySet()
                 .stream()
-                .map(group -> new Group(group.getKey(), group.getValue()))
+                .map(group -> new VerdictGroup(group.getKey(), group.getValue()))
                 .toList();
     }
 
@@ -60,16 +60,16 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
      * only what the user has seen is executed.
      */
     public String seen() {
-        return groups().stream()
+        return groupByVerdict().stream()
                 .map(group -> group.verdict().digest() + ":"
                         + group.clusters().stream().map(ClusterName::value).collect(joining(",")))
                 .collect(joining(";"));
     }
 
     /** Parses a fingerprint into a map from cluster name to verdict digest. */
-    static Map<String, String> digests(String seen) {
+    static Map<String, String> parseFingerprint(String fingerprint) {
         Map<String, String> digests = new HashMap<>();
-        for (String group : seen.split(";", -1)) {
+        for (String group : fingerprint.split(";", -1)) {
             int colon = group.indexOf(':');
             if (colon > 0) {
                 for (String name : group.substring(colon + 1).split(",", -1)) {
@@ -81,18 +81,18 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
     }
 
     /** Returns one line for each cluster that differs between this preview and an earlier one's fingerprint. */
-    List<String> changesSince(String seen) {
-        Map<String, String> before = digests(seen);
+    List<String> listChangesSince(String fingerprint) {
+        Map<String, String> previousDigests = parseFingerprint(fingerprint);
         List<String> changes = new ArrayList<>();
         verdicts.forEach((name, verdict) -> {
-            String digest = before.remove(name.value());
+            String digest = previousDigests.remove(name.value());
             if (digest == null) {
                 changes.add(name + " was not chosen then. " + verdict.words());
             } else if (!digest.equals(verdict.digest())) {
                 changes.add(name + ": " + verdict.words());
             }
         });
-        before.keySet().stream().sorted().forEach(name -> changes.add(name + " is no longer one of them"));
+        previousDigests.keySet().stream().sorted().forEach(name -> changes.add(name + " is no longer one of them"));
         return changes;
     }
 }

@@ -1,13 +1,13 @@
 package io.convoy.ui.fleet;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterFilter;
-import io.convoy.api.inventory.FleetList;
+import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.Address;
+import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class BulkResource {
 
-    private final Pages pages;
-    private final FleetList fleet;
-    private final BulkPreviews previews;
-    private final BulkWork work;
+    private final PageSupport pages;
+    private final VisibleClusters fleet;
+    private final BulkPreviewBuilder previewBuilder;
+    private final BulkActionExecutor executor;
     private final CallerIdentity caller;
 
-    BulkResource(Pages pages, FleetList fleet, BulkPreviews previews, BulkWork work, CallerIdentity caller) {
+    BulkResource(PageSupport pages, VisibleClusters fleet, BulkPreviewBuilder previewBuilder, BulkActionExecutor executor, CallerIdentity caller) {
         this.pages = pages;
         this.fleet = fleet;
-        this.previews = previews;
-        this.work = work;
+        this.previewBuilder = previewBuilder;
+        this.executor = executor;
         this.caller = caller;
     }
 
@@ -60,79 +60,79 @@ class BulkResource {
     record ResultPage(PageView page, BulkResult result, String back) implements TemplateInstance {}
 
     @POST
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance preview(
+    public TemplateInstance showPreview(
             @BeanParam ClusterFilter filter, @BeanParam BulkForm form, @FormParam("action") @Nullable String action) {
-        return page(previews.of(BulkOrder.parse(action), form.chosen(fleet, filter)), form, List.of());
+        return previewPage(previewBuilder.buildPreview(BulkOrder.parse(action), form.chosen(fleet, filter)), form, List.of());
     }
 
     @POST
     @Path("/plan")
-    @Needs(value = Permission.PLAN_MAKE, anywhere = true)
+    @RequiresPermission(value = Permission.PLAN_MAKE, anywhere = true)
     @Operation(hidden = true)
-    public Response plan(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
-        return perform(new BulkOrder(BulkAction.PLAN), filter, form);
+    public Response planClusters(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
+        return executeIfUnchanged(new BulkOrder(BulkAction.PLAN), filter, form);
     }
 
     @POST
     @Path("/hold")
-    @Needs(value = Permission.MOVE_STOP, anywhere = true)
+    @RequiresPermission(value = Permission.MOVE_STOP, anywhere = true)
     @Operation(hidden = true)
-    public Response hold(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
-        return perform(new BulkOrder(BulkAction.HOLD), filter, form);
+    public Response holdClusters(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
+        return executeIfUnchanged(new BulkOrder(BulkAction.HOLD), filter, form);
     }
 
     @POST
     @Path("/release")
-    @Needs(value = Permission.MOVE_START, anywhere = true)
+    @RequiresPermission(value = Permission.MOVE_START, anywhere = true)
     @Operation(hidden = true)
-    public Response release(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
-        return perform(new BulkOrder(BulkAction.RELEASE), filter, form);
+    public Response releaseClusters(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
+        return executeIfUnchanged(new BulkOrder(BulkAction.RELEASE), filter, form);
     }
 
     @POST
     @Path("/skip")
-    @Needs(value = Permission.MOVE_STOP, anywhere = true)
+    @RequiresPermission(value = Permission.MOVE_STOP, anywhere = true)
     @Operation(hidden = true)
-    public Response skip(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
-        return perform(new BulkOrder(BulkAction.SKIP), filter, form);
+    public Response skipClusters(@BeanParam ClusterFilter filter, @BeanParam BulkForm form) {
+        return executeIfUnchanged(new BulkOrder(BulkAction.SKIP), filter, form);
     }
 
     @POST
     @Path("/wave")
-    @Needs(Permission.PROGRAM_WRITE)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(hidden = true)
-    public Response put(
+    public Response assignToWave(
             @BeanParam ClusterFilter filter, @BeanParam BulkForm form, @FormParam("wave") @Nullable String wave) {
-        return perform(new BulkOrder(BulkAction.WAVE, wave == null ? "" : wave), filter, form);
+        return executeIfUnchanged(new BulkOrder(BulkAction.WAVE, wave == null ? "" : wave), filter, form);
     }
 
-    private Response perform(BulkOrder order, ClusterFilter filter, BulkForm form) {
-        String why = form.reasonFor(order.action());
-        BulkPreview preview = previews.of(order, form.chosen(fleet, filter));
-        List<String> changes = preview.changesSince(form.seenOrEmpty());
+    private Response executeIfUnchanged(BulkOrder order, ClusterFilter filter, BulkForm form) {
+        String reason = form.requireValidReason(order.action());
+        BulkPreview preview = previewBuilder.buildPreview(order, form.chosen(fleet, filter));
+        List<String> changes = preview.listChangesSince(form.seenOrEmpty());
         if (!changes.isEmpty()) {
             return Response.status(Response.Status.PRECONDITION_FAILED)
-                    .entity(page(preview, form, changes))
+                    .entity(previewPage(preview, form, changes))
                     .build();
         }
-        BulkResult result = work.perform(preview, why, caller.actor());
-        String said = order.done(result.done());
+        BulkResult result = executor.execute(preview, reason, caller.actor());
+        String message = order.done(result.done());
         return result.done().size() == result.clusters().size()
-                ? pages.next(list(), said)
-                : Response.ok(new ResultPage(pages.of(Section.FLEET, said).still(), result, list()))
+                ? pages.redirectWithMessage(listUrl(), message)
+                : Response.ok(new ResultPage(pages.createView(Section.FLEET, message).withoutLiveUpdates(), result, listUrl()))
                         .build();
     }
 
-    private BulkPage page(BulkPreview preview, BulkForm form, List<String> changes) {
-        Address address =
-                pages.address().at("/ui/bulk/" + preview.order().action().word());
-        PageView page = pages.of(Section.FLEET, preview.title()).still();
-        return new BulkPage(page, preview, form, address.toString(), list(), changes);
+    private BulkPage previewPage(BulkPreview preview, BulkForm form, List<String> changes) {
+        ConsoleUrl address =
+                pages.currentUrl().at("/ui/bulk/" + preview.order().action().word());
+        PageView page = pages.createView(Section.FLEET, preview.title()).withoutLiveUpdates();
+        return new BulkPage(page, preview, form, address.toString(), listUrl(), changes);
     }
 
-    private String list() {
-        return pages.address().at("/ui/clusters").toString();
+    private String listUrl() {
+        return pages.currentUrl().at("/ui/clusters").toString();
     }
 }

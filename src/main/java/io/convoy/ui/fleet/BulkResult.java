@@ -19,7 +19,7 @@ record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>>
     private static final Logger LOG = Logger.getLogger(BulkResult.class);
 
     /** A cluster for which the action failed, and the reason. */
-    record Failure(ClusterName cluster, String reason) {}
+    record ClusterFailure(ClusterName cluster, String reason) {}
 
     BulkResult {
         clusters = List.copyOf(clusters);
@@ -30,9 +30,9 @@ record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>>
      * Runs the action for one cluster and returns its error message, if any, so that a failure does not stop the other
      * clusters. Database failures are rethrown.
      */
-    static Optional<String> attempt(ClusterName cluster, Runnable work) {
+    static Optional<String> runAndCatch(ClusterName cluster, Runnable action) {
         try {
-            work.run();
+            action.run();
             return Optional.empty();
         } catch (Refusal refusal) {
             return Optional.of(refusal.detail());
@@ -52,10 +52,10 @@ record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>>
                 .toList();
     }
 
-    public List<Failure> failures() {
+    public List<ClusterFailure> failures() {
         return clusters.stream()
-                .flatMap(cluster -> Optional.ofNullable(ends.get(cluster)).flatMap(end -> end).stream()
-                        .map(reason -> new Failure(cluster, reason)))
+                .flatMap(cluster -> Optional.ofNullable(ends.get(cluster)).flatMap(error -> error).stream()
+                        .map(reason -> new ClusterFailure(cluster, reason)))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.ui.page.Look;
+import io.convoy.ui.page.StateStyle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,11 +25,11 @@ enum Facet {
     private final String title;
     // The function is stateless, so the enum is immutable.
     @SuppressWarnings("ImmutableEnumChecker")
-    private final Function<ClusterSummary, List<String>> values;
+    private final Function<ClusterSummary, List<String>> valuesOf;
 
     Facet(String title, Function<ClusterSummary, List<String>> values) {
         this.title = title;
-        this.values = values;
+        this.valuesOf = values;
     }
 
     /**
@@ -37,7 +37,7 @@ enum Facet {
      *
      * @param word the display text
      */
-    record Value(String name, String word, long clusters, boolean chosen) {}
+    record FacetValue(String name, String word, long clusters, boolean chosen) {}
 
     public String title() {
         return title;
@@ -49,24 +49,24 @@ enum Facet {
     }
 
     /** Returns each value with its number of clusters, ordered by name. */
-    List<Value> values(List<ClusterSummary> clusters, String chosen) {
+    List<FacetValue> values(List<ClusterSummary> clusters, String selectedValue) {
         return clusters.stream()
-                .flatMap(cluster -> values.apply(cluster).stream())
+                .flatMap(cluster -> valuesOf.apply(cluster).stream())
                 .collect(groupingBy(value -> value, TreeMap::new, counting()))
                 .entrySet()
                 .stream()
-                .map(value -> new Value(
+                .map(value -> new FacetValue(
                         value.getKey(),
-                        word(value.getKey()),
+                        displayText(value.getKey()),
                         value.getValue(),
-                        value.getKey().equals(chosen)))
+                        value.getKey().equals(selectedValue)))
                 .toList();
     }
 
-    private String word(String value) {
+    private String displayText(String value) {
         if (value.equals(ClusterFilter.NONE)) {
             return "none";
         }
-        return this == STATE ? Look.ofRun(value).word() : value;
+        return this == STATE ? StateStyle.ofRun(value).word() : value;
     }
 }

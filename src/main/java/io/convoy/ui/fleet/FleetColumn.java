@@ -15,7 +15,7 @@ enum FleetColumn {
     TIER("Tier", false, false, ClusterSummary::tier),
     REGION("Region", false, true, cluster -> String.join(", ", cluster.regions())),
     NODES("Nodes", true, true, cluster -> String.valueOf(cluster.nodes())),
-    SIZE("Data", true, true, cluster -> cluster.dataSize() == null ? "" : PageView.sizeWords(cluster.dataSize())),
+    SIZE("Data", true, true, cluster -> cluster.dataSize() == null ? "" : PageView.formatSize(cluster.dataSize())),
     TEAM(
             "Owner",
             false,
@@ -25,23 +25,23 @@ enum FleetColumn {
     WAVE("Wave", false, true, cluster -> Objects.requireNonNullElse(cluster.wave(), ""));
 
     private final String title;
-    private final boolean number;
-    private final boolean usual;
+    private final boolean numeric;
+    private final boolean shownByDefault;
     // The function is stateless, so the enum is immutable.
     @SuppressWarnings("ImmutableEnumChecker")
-    private final Function<ClusterSummary, String> text;
+    private final Function<ClusterSummary, String> textOf;
 
-    FleetColumn(String title, boolean number, boolean usual, Function<ClusterSummary, String> text) {
+    FleetColumn(String title, boolean numeric, boolean shownByDefault, Function<ClusterSummary, String> textOf) {
         this.title = title;
-        this.number = number;
-        this.usual = usual;
-        this.text = text;
+        this.numeric = numeric;
+        this.shownByDefault = shownByDefault;
+        this.textOf = textOf;
     }
 
     /** Returns the named columns, or the default columns if no names are given. */
-    static List<FleetColumn> chosen(List<String> names) {
+    static List<FleetColumn> selectedOrDefault(List<String> names) {
         return Arrays.stream(values())
-                .filter(column -> names.isEmpty() ? column.usual : names.contains(column.word()))
+                .filter(column -> names.isEmpty() ? column.shownByDefault : names.contains(column.word()))
                 .toList();
     }
 
@@ -50,7 +50,7 @@ enum FleetColumn {
     }
 
     public boolean isNumber() {
-        return number;
+        return numeric;
     }
 
     /** Returns the column's name in URLs. For most columns it is also a sort key. */
@@ -58,7 +58,7 @@ enum FleetColumn {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String of(ClusterSummary cluster) {
-        return text.apply(cluster);
+    String cellText(ClusterSummary cluster) {
+        return textOf.apply(cluster);
     }
 }

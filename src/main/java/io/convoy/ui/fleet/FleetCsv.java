@@ -11,31 +11,31 @@ final class FleetCsv {
 
     private FleetCsv() {}
 
-    static String of(List<ClusterSummary> clusters, List<FleetColumn> columns) {
-        String heads = line(
+    static String render(List<ClusterSummary> clusters, List<FleetColumn> columns) {
+        String headerLine = formatLine(
                 Stream.concat(Stream.of("cluster", "state"), columns.stream().map(FleetColumn::word)));
         return clusters.stream()
-                .map(cluster -> line(Stream.concat(
+                .map(cluster -> formatLine(Stream.concat(
                         Stream.of(cluster.name(), cluster.state()),
-                        columns.stream().map(column -> value(cluster, column)))))
-                .collect(joining("", heads, ""));
+                        columns.stream().map(column -> cellValue(cluster, column)))))
+                .collect(joining("", headerLine, ""));
     }
 
     /** Returns a cell's value. Sizes are plain byte counts, so that a spreadsheet can sum them. */
-    private static String value(ClusterSummary cluster, FleetColumn column) {
-        boolean size = column == FleetColumn.SIZE && cluster.dataSize() != null;
-        return size ? String.valueOf(cluster.dataSize()) : column.of(cluster);
+    private static String cellValue(ClusterSummary cluster, FleetColumn column) {
+        boolean isKnownSize = column == FleetColumn.SIZE && cluster.dataSize() != null;
+        return isKnownSize ? String.valueOf(cluster.dataSize()) : column.cellText(cluster);
     }
 
-    private static String line(Stream<String> cells) {
-        return cells.map(FleetCsv::cell).collect(joining(",", "", "\r\n"));
+    private static String formatLine(Stream<String> cells) {
+        return cells.map(FleetCsv::escapeCell).collect(joining(",", "", "\r\n"));
     }
 
     /**
      * Quotes a cell if necessary. Text that a spreadsheet would execute as a formula is prefixed with an apostrophe.
      */
-    static String cell(String text) {
-        String harmless = text.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + text : text;
-        return harmless.matches("[^\",\r\n]*") ? harmless : '"' + harmless.replace("\"", "\"\"") + '"';
+    static String escapeCell(String text) {
+        String neutralized = text.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + text : text;
+        return neutralized.matches("[^\",\r\n]*") ? neutralized : '"' + neutralized.replace("\"", "\"\"") + '"';
     }
 }

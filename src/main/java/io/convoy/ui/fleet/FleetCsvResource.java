@@ -1,8 +1,8 @@
 package io.convoy.ui.fleet;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterFilter;
-import io.convoy.api.inventory.FleetList;
+import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BeanParam;
@@ -21,17 +21,17 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces("text/csv")
 class FleetCsvResource {
 
-    private final FleetList fleet;
+    private final VisibleClusters fleet;
 
-    FleetCsvResource(FleetList fleet) {
+    FleetCsvResource(VisibleClusters fleet) {
         this.fleet = fleet;
     }
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public Response csv(@BeanParam ClusterFilter filter, @QueryParam("columns") List<String> columns) {
-        return Response.ok(FleetCsv.of(fleet.find(filter), FleetColumn.chosen(columns)))
+    public Response downloadCsv(@BeanParam ClusterFilter filter, @QueryParam("columns") List<String> columns) {
+        return Response.ok(FleetCsv.render(fleet.findClusters(filter), FleetColumn.selectedOrDefault(columns)))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"clusters.csv\"")
                 .build();
     }

@@ -1,12 +1,12 @@
 package io.convoy.ui.fleet;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.api.inventory.FleetList;
+import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.people.ProgramService;
 import io.quarkus.qute.CheckedTemplate;
@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class FleetResource {
 
-    private final Pages pages;
-    private final FleetList fleet;
+    private final PageSupport pages;
+    private final VisibleClusters fleet;
     private final ProgramService programs;
-    private final Outlooks outlooks;
+    private final ClusterOutlookLoader outlookLoader;
 
-    FleetResource(Pages pages, FleetList fleet, ProgramService programs, Outlooks outlooks) {
+    FleetResource(PageSupport pages, VisibleClusters fleet, ProgramService programs, ClusterOutlookLoader outlookLoader) {
         this.pages = pages;
         this.fleet = fleet;
         this.programs = programs;
-        this.outlooks = outlooks;
+        this.outlookLoader = outlookLoader;
     }
 
     /**
@@ -51,30 +51,30 @@ class FleetResource {
             implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page(
+    public TemplateInstance showFleet(
             @BeanParam ClusterFilter filter,
             @QueryParam("group") @Nullable String group,
             @QueryParam("columns") List<String> columns,
             @QueryParam("page") @Nullable String number) {
-        PageView page = pages.of(Section.FLEET, "Fleet");
-        List<ClusterSummary> found = fleet.find(filter);
-        int last = Math.max(1, (found.size() + FleetView.ROWS - 1) / FleetView.ROWS);
+        PageView page = pages.createView(Section.FLEET, "Fleet");
+        List<ClusterSummary> matchingClusters = fleet.findClusters(filter);
+        int lastPage = Math.max(1, (matchingClusters.size() + FleetView.ROWS_PER_PAGE - 1) / FleetView.ROWS_PER_PAGE);
         FleetView view = new FleetView(
-                found,
-                fleet.find(ClusterFilter.ALL),
-                pages.address(),
-                FleetColumn.chosen(columns),
+                matchingClusters,
+                fleet.findClusters(ClusterFilter.ALL),
+                pages.currentUrl(),
+                FleetColumn.selectedOrDefault(columns),
                 Arrays.stream(Facet.values())
                         .filter(facet -> facet.parameter().equals(group))
                         .findFirst(),
                 // A page number beyond the end, for example from an old bookmark, shows the last page.
-                Math.min(last, Pages.number(number)));
+                Math.min(lastPage, PageSupport.parsePageNumber(number)));
         return new FleetPage(
                 page,
                 view,
-                view.rows(outlooks.present()),
-                BulkOrder.choices(page.grants(), programs.readProgram().program().waves()));
+                view.rows(outlookLoader.load()),
+                BulkOrder.listPermitted(page.grants(), programs.readProgram().program().waves()));
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.ui.fleet;
 
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.ui.page.Address;
+import io.convoy.ui.page.ConsoleUrl;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,33 +18,33 @@ import java.util.stream.Stream;
 record FleetView(
         List<ClusterSummary> found,
         List<ClusterSummary> fleet,
-        Address address,
+        ConsoleUrl address,
         List<FleetColumn> columns,
         Optional<Facet> grouping,
         int number) {
 
-    static final int ROWS = 50;
+    static final int ROWS_PER_PAGE = 50;
 
     /** A link that sorts the list by a column, or that narrows it to a group. */
-    record Link(String title, String word, String address, String order, boolean number) {}
+    record ListLink(String title, String word, String address, String order, boolean number) {}
 
     /** A filter with all its possible values. */
-    record Choice(Facet facet, List<Facet.Value> values) {}
+    record FacetFilter(Facet facet, List<Facet.FacetValue> values) {}
 
     /** An optional column, and whether it is currently shown. */
     record ColumnChoice(FleetColumn column, boolean chosen) {}
 
-    List<FleetRow> rows(Function<ClusterSummary, Outlooks.Outlook> outlooks) {
+    List<FleetRow> rows(Function<ClusterSummary, ClusterOutlookLoader.ClusterOutlook> outlookOf) {
         return found.stream()
-                .skip((number - 1L) * ROWS)
-                .limit(ROWS)
-                .map(cluster -> FleetRow.of(cluster, columns, outlooks.apply(cluster)))
+                .skip((number - 1L) * ROWS_PER_PAGE)
+                .limit(ROWS_PER_PAGE)
+                .map(cluster -> FleetRow.of(cluster, columns, outlookOf.apply(cluster)))
                 .toList();
     }
 
-    public List<Choice> choices() {
+    public List<FacetFilter> choices() {
         return Arrays.stream(Facet.values())
-                .map(facet -> new Choice(facet, facet.values(fleet, address.value(facet.parameter()))))
+                .map(facet -> new FacetFilter(facet, facet.values(fleet, address.value(facet.parameter()))))
                 .filter(choice -> choice.values().size() > 1
                         || !address.value(choice.facet().parameter()).isEmpty())
                 .toList();
@@ -65,15 +65,15 @@ record FleetView(
     }
 
     /** Returns a link to each group, with the group's size. */
-    public List<Link> groups() {
+    public List<ListLink> groups() {
         return grouping.stream()
                 .flatMap(facet -> facet.values(found, "").stream()
-                        .map(value -> new Link(
+                        .map(value -> new ListLink(
                                 value.word(),
                                 String.valueOf(value.clusters()),
-                                address.without("page")
-                                        .without("group")
-                                        .with(facet.parameter(), value.name())
+                                address.withoutParameter("page")
+                                        .withoutParameter("group")
+                                        .withParameter(facet.parameter(), value.name())
                                         .toString(),
                                 "",
                                 true)))
@@ -81,54 +81,54 @@ record FleetView(
     }
 
     /** Returns the table headers. Each sorts by its column, and reverses the order when clicked again. */
-    public List<Link> heads() {
-        Stream<Link> first = Stream.of(head("Cluster", "name", false));
-        Stream<Link> chosen = columns.stream().map(column -> head(column.title(), column.word(), column.isNumber()));
-        return Stream.of(first, chosen, Stream.of(head("State", "state", false)))
-                .flatMap(heads -> heads)
+    public List<ListLink> heads() {
+        Stream<ListLink> nameHeader = Stream.of(sortLink("Cluster", "name", false));
+        Stream<ListLink> columnHeaders = columns.stream().map(column -> sortLink(column.title(), column.word(), column.isNumber()));
+        return Stream.of(nameHeader, columnHeaders, Stream.of(sortLink("State", "state", false)))
+                .flatMap(headers -> headers)
                 .toList();
     }
 
-    private Link head(String title, String word, boolean isNumber) {
-        String present = address.value("sort").isEmpty() ? "name" : address.value("sort");
-        boolean ascending = present.equals(word);
-        String order = ascending ? "ascending" : present.equals("-" + word) ? "descending" : "";
-        String next = address.without("page")
-                .with("sort", ascending ? "-" + word : word)
+    private ListLink sortLink(String title, String sortKey, boolean isNumber) {
+        String currentSort = address.value("sort").isEmpty() ? "name" : address.value("sort");
+        boolean ascending = currentSort.equals(sortKey);
+        String order = ascending ? "ascending" : currentSort.equals("-" + sortKey) ? "descending" : "";
+        String url = address.withoutParameter("page")
+                .withParameter("sort", ascending ? "-" + sortKey : sortKey)
                 .toString();
-        return new Link(title, word, next, order, isNumber);
+        return new ListLink(title, sortKey, url, order, isNumber);
     }
 
     public int first() {
-        return found.isEmpty() ? 0 : (number - 1) * ROWS + 1;
+        return found.isEmpty() ? 0 : (number - 1) * ROWS_PER_PAGE + 1;
     }
 
     public int last() {
-        return Math.min(found.size(), number * ROWS);
+        return Math.min(found.size(), number * ROWS_PER_PAGE);
     }
 
     /** Returns the URL of the previous page, or an empty string on the first page. */
     public String previous() {
-        return number > 1 ? address.with("page", String.valueOf(number - 1)).toString() : "";
+        return number > 1 ? address.withParameter("page", String.valueOf(number - 1)).toString() : "";
     }
 
     /** Returns the URL of the next page, or an empty string on the last page. */
     public String next() {
         return last() < found.size()
-                ? address.with("page", String.valueOf(number + 1)).toString()
+                ? address.withParameter("page", String.valueOf(number + 1)).toString()
                 : "";
     }
 
     /** Returns the URL of the bulk action preview, including the current filter. */
     public String bulk() {
-        return address.without("page")
-                .without("group")
-                .without("columns")
+        return address.withoutParameter("page")
+                .withoutParameter("group")
+                .withoutParameter("columns")
                 .at("/ui/bulk")
                 .toString();
     }
 
     public String csv() {
-        return address.without("page").without("group").at("/ui/clusters.csv").toString();
+        return address.withoutParameter("page").withoutParameter("group").at("/ui/clusters.csv").toString();
     }
 }

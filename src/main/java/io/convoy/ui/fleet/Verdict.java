@@ -10,12 +10,12 @@ import io.convoy.base.Digest;
  */
 record Verdict(boolean possible, String words) {
 
-    static Verdict will(String words) {
-        return new Verdict(true, words);
+    static Verdict allowed(String description) {
+        return new Verdict(true, description);
     }
 
-    static Verdict not(String words) {
-        return new Verdict(false, words);
+    static Verdict excluded(String description) {
+        return new Verdict(false, description);
     }
 
     /** Returns a digest that changes whenever the verdict does. */

@@ -1,6 +1,6 @@
 package io.convoy.ui.live;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class LiveResource {
 
-    private final Beats beats;
+    private final ChangePoller poller;
 
-    LiveResource(Beats beats) {
-        this.beats = beats;
+    LiveResource(ChangePoller poller) {
+        this.poller = poller;
     }
 
     /**
@@ -37,18 +37,18 @@ class LiveResource {
      * @param last the last token that the page received, if it is reconnecting
      */
     @GET
-    @Needs(value = Permission.ME_READ, anywhere = true)
+    @RequiresPermission(value = Permission.ME_READ, anywhere = true)
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @Operation(hidden = true)
-    public Multi<OutboundSseEvent> live(
+    public Multi<OutboundSseEvent> streamChanges(
             @QueryParam("since") @Nullable String since,
             @HeaderParam("Last-Event-ID") @Nullable String last,
             @Context Sse sse) {
-        String known = last != null && !last.isEmpty() ? last : String.valueOf(since);
-        return beats.after(known).map(beat -> sse.newEventBuilder()
-                .id(beat.pulse())
-                .name(beat.news() ? "news" : "alive")
-                .data(beat.pulse())
+        String knownToken = last != null && !last.isEmpty() ? last : String.valueOf(since);
+        return poller.eventsSince(knownToken).map(event -> sse.newEventBuilder()
+                .id(event.pulse())
+                .name(event.changed() ? "news" : "alive")
+                .data(event.pulse())
                 .build());
     }
 }

@@ -40,15 +40,15 @@ public record PageView(
         String pulse,
         String said) {
 
-    private static final DateTimeFormatter FULL = DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss zzz", Locale.UK);
-    private static final DateTimeFormatter SHORT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK);
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK);
-    private static final Duration JUST = Duration.ofSeconds(5);
+    private static final DateTimeFormatter FULL_FORMAT = DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss zzz", Locale.UK);
+    private static final DateTimeFormatter SHORT_FORMAT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK);
+    private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK);
+    private static final Duration JUST_NOW_THRESHOLD = Duration.ofSeconds(5);
 
     /** Returns the sections that the user may open. */
     public List<Section> sections() {
         return Arrays.stream(Section.values())
-                .filter(one -> !grants.findScopes(one.permission()).isEmpty())
+                .filter(candidate -> !grants.findScopes(candidate.permission()).isEmpty())
                 .toList();
     }
 
@@ -58,41 +58,41 @@ public record PageView(
      */
     public boolean can(String permission) {
         return Arrays.stream(Permission.values())
-                .filter(one -> one.word().equals(permission))
-                .anyMatch(one -> !grants.findScopes(one).isEmpty());
+                .filter(candidate -> candidate.word().equals(permission))
+                .anyMatch(candidate -> !grants.findScopes(candidate).isEmpty());
     }
 
     /** Returns a copy that does not refresh itself, for pages with a form or with content that is shown only once. */
-    public PageView still() {
+    public PageView withoutLiveUpdates() {
         return new PageView(section, title, address, caller, signedIn, grants, now, zone, theme, "", said);
     }
 
     /** Renders an instant like {@code 5 min ago} or {@code in 2 d 3 h}, with the exact time as a tooltip. */
-    public RawString ago(Instant moment) {
-        return time(moment, relative(moment), "relative");
+    public RawString ago(Instant instant) {
+        return timeElement(instant, formatRelative(instant), "relative");
     }
 
     /** Renders an instant like {@code Thu 17 Dec 14:05}, in the user's time zone. */
-    public RawString at(Instant moment) {
-        return time(moment, SHORT.format(moment.atZone(zone)), "moment");
+    public RawString at(Instant instant) {
+        return timeElement(instant, SHORT_FORMAT.format(instant.atZone(zone)), "moment");
     }
 
     /** Renders an instant like {@code 17 Dec 2026}, for times that are not known to the minute. */
-    public RawString day(Instant moment) {
-        return time(moment, DAY.format(moment.atZone(zone)), "moment");
+    public RawString day(Instant instant) {
+        return timeElement(instant, DAY_FORMAT.format(instant.atZone(zone)), "moment");
     }
 
-    private RawString time(Instant moment, String words, String kind) {
-        return new RawString("<time class=\"" + kind + "\" datetime=\"" + moment + "\" title=\""
-                + FULL.format(moment.atZone(zone)) + "\">" + words + "</time>");
+    private RawString timeElement(Instant instant, String text, String cssClass) {
+        return new RawString("<time class=\"" + cssClass + "\" datetime=\"" + instant + "\" title=\""
+                + FULL_FORMAT.format(instant.atZone(zone)) + "\">" + text + "</time>");
     }
 
-    String relative(Instant moment) {
-        Duration past = Duration.between(moment, now);
-        if (past.abs().compareTo(JUST) < 0) {
+    String formatRelative(Instant instant) {
+        Duration elapsed = Duration.between(instant, now);
+        if (elapsed.abs().compareTo(JUST_NOW_THRESHOLD) < 0) {
             return "just now";
         }
-        return past.isNegative() ? "in " + DurationText.format(past.negated()) : DurationText.format(past) + " ago";
+        return elapsed.isNegative() ? "in " + DurationText.format(elapsed.negated()) : DurationText.format(elapsed) + " ago";
     }
 
     /** Formats a duration like {@code 2 min 11 s}. */
@@ -102,17 +102,17 @@ public record PageView(
 
     /** Formats a size like {@code 1.4 TiB}. */
     public String size(long bytes) {
-        return sizeWords(bytes);
+        return formatSize(bytes);
     }
 
     /** Formats a size like {@link #size}, for code that has no page view. */
-    public static String sizeWords(long bytes) {
+    public static String formatSize(long bytes) {
         return new ByteSize(bytes).toString().replaceFirst("(?=[A-Z])", "\u00a0");
     }
 
     /** Returns a copy with another title, for a title that depends on the loaded content. */
-    public PageView titled(String better) {
-        return new PageView(section, better, address, caller, signedIn, grants, now, zone, theme, pulse, said);
+    public PageView withTitle(String newTitle) {
+        return new PageView(section, newTitle, address, caller, signedIn, grants, now, zone, theme, pulse, said);
     }
 
     /** Encodes a value for use in a URL. */
@@ -122,11 +122,11 @@ public record PageView(
 
     /** Returns the versioned URL of a static file, which browsers cache until it changes. */
     public String file(String name) {
-        return StaticFiles.address(name);
+        return StaticFiles.versionedUrl(name);
     }
 
     /** Returns a text like {@code 3 more} for a truncated list, or empty if all items are shown. */
-    public Optional<String> more(int shown, int all) {
-        return all > shown ? Optional.of((all - shown) + " more") : Optional.empty();
+    public Optional<String> more(int shown, int total) {
+        return total > shown ? Optional.of((total - shown) + " more") : Optional.empty();
     }
 }

@@ -17,14 +17,14 @@ public enum Section {
     private final String title;
     private final String path;
     private final String icon;
-    private final String key;
+    private final String shortcutKey;
     private final Permission permission;
 
-    Section(String title, String path, String icon, String key, Permission permission) {
+    Section(String title, String path, String icon, String shortcutKey, Permission permission) {
         this.title = title;
         this.path = path;
         this.icon = icon;
-        this.key = key;
+        this.shortcutKey = shortcutKey;
         this.permission = permission;
     }
 
@@ -43,7 +43,7 @@ public enum Section {
 
     /** Returns the key that opens the section when it is pressed after {@code g}. */
     public String key() {
-        return key;
+        return shortcutKey;
     }
 
     Permission permission() {

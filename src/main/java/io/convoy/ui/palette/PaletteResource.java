@@ -1,17 +1,17 @@
 package io.convoy.ui.palette;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.api.inventory.FleetList;
+import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.Address;
+import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -32,66 +32,66 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class PaletteResource {
 
-    private final Pages pages;
-    private final FleetList fleet;
+    private final PageSupport pages;
+    private final VisibleClusters fleet;
     private final RunService runs;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    PaletteResource(Pages pages, FleetList fleet, RunService runs, CallerRights rights) {
+    PaletteResource(PageSupport pages, VisibleClusters fleet, RunService runs, CallerPermissions permissions) {
         this.pages = pages;
         this.fleet = fleet;
         this.runs = runs;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** The template of the search results. */
     @CheckedTemplate(basePath = "palette", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record PalettePage(PageView page, String text, List<Destination> found) implements TemplateInstance {}
+    record PalettePage(PageView page, String text, List<PaletteEntry> found) implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page(@QueryParam("q") @Nullable String asked) {
-        PageView page = pages.of(Section.TODAY, "Go to").still();
+    public TemplateInstance showPalette(@QueryParam("q") @Nullable String asked) {
+        PageView page = pages.createView(Section.TODAY, "Go to").withoutLiveUpdates();
         String text = asked == null ? "" : asked;
-        List<ClusterSummary> clusters = fleet.find(ClusterFilter.ALL);
-        Stream<Destination> all = Stream.of(
+        List<ClusterSummary> clusters = fleet.findClusters(ClusterFilter.ALL);
+        Stream<PaletteEntry> entries = Stream.of(
                         page.sections().stream()
-                                .map(section -> new Destination(section.title(), "page", section.path())),
-                        action(page, Permission.MOVE_STOP, "Hold everything", "/ui/program#act-hold"),
-                        action(page, Permission.PROGRAM_WRITE, "Change the program", "/ui/program/change"),
-                        action(page, Permission.INVENTORY_IMPORT, "Import an inventory", "/ui/settings#import"),
+                                .map(section -> new PaletteEntry(section.title(), "page", section.path())),
+                        actionEntry(page, Permission.MOVE_STOP, "Hold everything", "/ui/program#act-hold"),
+                        actionEntry(page, Permission.PROGRAM_WRITE, "Change the program", "/ui/program/change"),
+                        actionEntry(page, Permission.INVENTORY_IMPORT, "Import an inventory", "/ui/settings#import"),
                         clusters.stream()
                                 .map(cluster ->
-                                        new Destination(cluster.name(), "cluster", "/ui/clusters/" + cluster.name())),
+                                        new PaletteEntry(cluster.name(), "cluster", "/ui/clusters/" + cluster.name())),
                         clusters.stream()
                                 .flatMap(cluster -> Stream.ofNullable(cluster.wave()))
                                 .distinct()
-                                .map(wave -> new Destination(wave, "wave", "/ui/waves/" + Address.encoded(wave))),
+                                .map(wave -> new PaletteEntry(wave, "wave", "/ui/waves/" + ConsoleUrl.encode(wave))),
                         runs.latestByCluster().values().stream()
-                                .filter(run -> rights.see(run.cluster()))
-                                .flatMap(run -> ofRun(page, run)))
-                .flatMap(some -> some);
-        return new PalettePage(page, text, Destination.matching(all, text));
+                                .filter(run -> permissions.canSeeCluster(run.cluster()))
+                                .flatMap(run -> entriesForRun(page, run)))
+                .flatMap(stream -> stream);
+        return new PalettePage(page, text, PaletteEntry.search(entries, text));
     }
 
-    private static Stream<Destination> ofRun(PageView page, Run run) {
+    private static Stream<PaletteEntry> entriesForRun(PageView page, Run run) {
         String address = "/ui/runs/" + run.id();
-        Stream<Destination> itself = Stream.of(new Destination("Run of " + run.cluster(), "run", address));
+        Stream<PaletteEntry> runEntry = Stream.of(new PaletteEntry("Run of " + run.cluster(), "run", address));
         if (run.state().isFinal()) {
-            return itself;
+            return runEntry;
         }
-        Stream<Destination> steering = run.state() instanceof RunState.Paused
-                ? action(page, Permission.MOVE_START, "Resume " + run.cluster(), address + "#act-resume")
-                : action(page, Permission.MOVE_STOP, "Pause " + run.cluster(), address + "#act-pause");
+        Stream<PaletteEntry> pauseOrResume = run.state() instanceof RunState.Paused
+                ? actionEntry(page, Permission.MOVE_START, "Resume " + run.cluster(), address + "#act-resume")
+                : actionEntry(page, Permission.MOVE_STOP, "Pause " + run.cluster(), address + "#act-pause");
         return Stream.of(
-                        itself,
-                        steering,
-                        action(page, Permission.MOVE_UNDO, "Roll back " + run.cluster(), address + "#act-rollback"))
-                .flatMap(some -> some);
+                        runEntry,
+                        pauseOrResume,
+                        actionEntry(page, Permission.MOVE_UNDO, "Roll back " + run.cluster(), address + "#act-rollback"))
+                .flatMap(stream -> stream);
     }
 
-    private static Stream<Destination> action(PageView page, Permission needed, String title, String address) {
-        return page.can(needed.word()) ? Stream.of(new Destination(title, "action", address)) : Stream.empty();
+    private static Stream<PaletteEntry> actionEntry(PageView page, Permission permission, String title, String address) {
+        return page.can(permission.word()) ? Stream.of(new PaletteEntry(title, "action", address)) : Stream.empty();
     }
 }

@@ -1,16 +1,16 @@
 package io.convoy.ui.plans;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.program.AgendaBody;
-import io.convoy.api.program.SeenAgenda;
+import io.convoy.api.program.VisibleActionItems;
 import io.convoy.identity.roles.Permission;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanComment;
 import io.convoy.plan.review.PlanCommentService;
 import io.convoy.plan.review.PlanService;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -30,21 +30,21 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.TEXT_HTML)
 class PlansResource {
 
-    private static final Set<String> ABOUT_PLANS = Set.of("REVIEW", "PLAN");
-    private static final int MOST_SHOWN = 200;
+    private static final Set<String> PLAN_ITEM_KINDS = Set.of("REVIEW", "PLAN");
+    private static final int MAX_APPROVALS_SHOWN = 200;
 
-    private final Pages pages;
-    private final SeenAgenda agenda;
+    private final PageSupport pages;
+    private final VisibleActionItems actionItems;
     private final PlanService plans;
     private final PlanCommentService comments;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    PlansResource(Pages pages, SeenAgenda agenda, PlanService plans, PlanCommentService comments, CallerRights rights) {
+    PlansResource(PageSupport pages, VisibleActionItems actionItems, PlanService plans, PlanCommentService comments, CallerPermissions permissions) {
         this.pages = pages;
-        this.agenda = agenda;
+        this.actionItems = actionItems;
         this.plans = plans;
         this.comments = comments;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /**
@@ -61,23 +61,23 @@ class PlansResource {
             implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page() {
-        PageView page = pages.of(Section.PLANS, "Plans");
+    public TemplateInstance showPlans() {
+        PageView page = pages.createView(Section.PLANS, "Plans");
         List<Approval> approvals = plans.findActiveApprovals().values().stream()
-                .filter(approval -> rights.see(approval.cluster()))
+                .filter(approval -> permissions.canSeeCluster(approval.cluster()))
                 .sorted(Comparator.comparing(Approval::at).reversed())
                 .toList();
         return new PlansPage(
                 page,
-                agenda.present().items().stream()
-                        .filter(item -> ABOUT_PLANS.contains(item.kind()))
+                actionItems.loadAgenda().items().stream()
+                        .filter(item -> PLAN_ITEM_KINDS.contains(item.kind()))
                         .toList(),
                 comments.findAllOpen().stream()
-                        .filter(comment -> rights.see(comment.cluster()))
+                        .filter(comment -> permissions.canSeeCluster(comment.cluster()))
                         .toList(),
-                approvals.stream().limit(MOST_SHOWN).toList(),
-                Math.max(0, approvals.size() - MOST_SHOWN));
+                approvals.stream().limit(MAX_APPROVALS_SHOWN).toList(),
+                Math.max(0, approvals.size() - MAX_APPROVALS_SHOWN));
     }
 }

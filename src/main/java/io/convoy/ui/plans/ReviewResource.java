@@ -1,8 +1,8 @@
 package io.convoy.ui.plans;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
-import io.convoy.api.identity.FourEyes;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.identity.FourEyesPolicy;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
@@ -13,7 +13,7 @@ import io.convoy.plan.review.PlanReviewAssembler;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.plan.review.PlanService;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -36,19 +36,19 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class ReviewResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final PlanService plans;
     private final PlanReviewAssembler reviews;
     private final PlanCommentService comments;
-    private final FourEyes fourEyes;
+    private final FourEyesPolicy fourEyes;
     private final CallerIdentity caller;
 
     ReviewResource(
-            Pages pages,
+            PageSupport pages,
             PlanService plans,
             PlanReviewAssembler reviews,
             PlanCommentService comments,
-            FourEyes fourEyes,
+            FourEyesPolicy fourEyes,
             CallerIdentity caller) {
         this.pages = pages;
         this.plans = plans;
@@ -63,57 +63,57 @@ class ReviewResource {
     record ReviewPage(PageView page, ReviewView plan) implements TemplateInstance {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public TemplateInstance page(@PathParam("name") ClusterName name, @PathParam("revision") String revision) {
-        PageView page = pages.of(Section.PLANS, "Plan of " + name).still();
+    public TemplateInstance showReview(@PathParam("name") ClusterName name, @PathParam("revision") String revision) {
+        PageView page = pages.createView(Section.PLANS, "Plan of " + name).withoutLiveUpdates();
         return new ReviewPage(page, new ReviewView(reviews.assembleReview(plans.requireRevision(name, revision))));
     }
 
     @POST
     @Path("/comments")
-    @Needs(Permission.PLAN_COMMENT)
+    @RequiresPermission(Permission.PLAN_COMMENT)
     @Operation(hidden = true)
-    public Response comment(
+    public Response addComment(
             @PathParam("name") ClusterName name,
             @PathParam("revision") String revision,
             @FormParam("step") @Nullable String step,
             @FormParam("text") @Nullable String text) {
-        Optional<StepId> about =
+        Optional<StepId> stepId =
                 Optional.ofNullable(step).filter(id -> !id.isBlank()).map(StepId::parse);
-        comments.addComment(plans.requireRevision(name, revision), about, text == null ? "" : text, caller.actor());
-        return back(name, revision, about.map(StepId::value).orElse("comments"), "Your comment was added");
+        comments.addComment(plans.requireRevision(name, revision), stepId, text == null ? "" : text, caller.actor());
+        return redirectToReview(name, revision, stepId.map(StepId::value).orElse("comments"), "Your comment was added");
     }
 
     @POST
     @Path("/comments/{id: \\d{1,18}}")
-    @Needs(Permission.PLAN_COMMENT)
+    @RequiresPermission(Permission.PLAN_COMMENT)
     @Operation(hidden = true)
-    public Response resolve(
+    public Response resolveComment(
             @PathParam("name") ClusterName name,
             @PathParam("revision") String revision,
             @PathParam("id") long id,
             @FormParam("answer") @Nullable String answer) {
         comments.resolveComment(name, id, answer == null ? "" : answer, caller.actor());
-        return back(name, revision, "comment-" + id, "The comment is resolved");
+        return redirectToReview(name, revision, "comment-" + id, "The comment is resolved");
     }
 
     @POST
     @Path("/approval")
-    @Needs(Permission.PLAN_APPROVE)
+    @RequiresPermission(Permission.PLAN_APPROVE)
     @Operation(hidden = true)
-    public Response approve(
+    public Response approvePlan(
             @PathParam("name") ClusterName name,
             @PathParam("revision") String revision,
             @FormParam("digest") @Nullable String digest,
             @FormParam("comment") @Nullable String comment) {
         PlanRevision plan = plans.requireRevision(name, revision);
-        fourEyes.beforeApproval(plan);
-        plans.approvePlan(name, plan.revision(), digest(digest), comment == null ? "" : comment, caller.actor());
-        return back(name, revision, "page", "Revision " + plan.revision() + " of the plan of " + name + " is approved");
+        fourEyes.checkApproval(plan);
+        plans.approvePlan(name, plan.revision(), parseDigest(digest), comment == null ? "" : comment, caller.actor());
+        return redirectToReview(name, revision, "page", "Revision " + plan.revision() + " of the plan of " + name + " is approved");
     }
 
-    private static Digest digest(@Nullable String text) {
+    private static Digest parseDigest(@Nullable String text) {
         try {
             return new Digest(text == null ? "" : text);
         } catch (IllegalArgumentException e) {
@@ -123,14 +123,14 @@ class ReviewResource {
 
     @POST
     @Path("/approval/withdrawal")
-    @Needs(Permission.PLAN_APPROVE)
+    @RequiresPermission(Permission.PLAN_APPROVE)
     @Operation(hidden = true)
-    public Response withdraw(@PathParam("name") ClusterName name, @PathParam("revision") String revision) {
+    public Response withdrawApproval(@PathParam("name") ClusterName name, @PathParam("revision") String revision) {
         plans.withdrawApproval(name, plans.requireRevision(name, revision).revision(), caller.actor());
-        return back(name, revision, "page", "The approval of the plan of " + name + " is withdrawn");
+        return redirectToReview(name, revision, "page", "The approval of the plan of " + name + " is withdrawn");
     }
 
-    private Response back(ClusterName name, String revision, String place, String said) {
-        return pages.next("/ui/clusters/" + name + "/plans/" + revision + "#" + place, said);
+    private Response redirectToReview(ClusterName name, String revision, String anchor, String message) {
+        return pages.redirectWithMessage("/ui/clusters/" + name + "/plans/" + revision + "#" + anchor, message);
     }
 }

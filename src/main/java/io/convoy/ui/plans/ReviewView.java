@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class ReviewView {
 
     private final PlanReview review;
-    private final Set<StepId> approved;
+    private final Set<StepId> approvedSteps;
 
     ReviewView(PlanReview review) {
         this.review = review;
-        this.approved = review.approvedSteps();
+        this.approvedSteps = review.approvedSteps();
     }
 
     /** One phase of the plan. */
-    record Chapter(int number, String heading, Duration expected, List<Group> groups) {}
+    record PhaseSection(int number, String heading, Duration expected, List<SimilarSteps> groups) {}
 
     /**
      * A group of similar steps.
@@ -38,10 +38,10 @@ final class ReviewView {
      * @param whole the first steps, which are shown in full
      * @param folded the remaining steps, which are shown as one line each
      */
-    record Group(List<StepRow> whole, List<StepRow> folded) {}
+    record SimilarSteps(List<PlanStepRow> whole, List<PlanStepRow> folded) {}
 
     /** A step that differs from the approved revision. */
-    record Change(String kind, String what, List<String> fields) {}
+    record StepChange(String kind, String what, List<String> fields) {}
 
     public String cluster() {
         return review.revision().cluster().value();
@@ -60,7 +60,7 @@ final class ReviewView {
     }
 
     public RawString summary() {
-        return StepRow.html(plan().summary());
+        return PlanStepRow.toHtml(plan().summary());
     }
 
     public String by() {
@@ -108,8 +108,8 @@ final class ReviewView {
         return review.findCommentsOn(Optional.empty());
     }
 
-    public List<Stage> stages() {
-        return plan().overview().map(Stage::of).orElse(List.of());
+    public List<TopologyStage> stages() {
+        return plan().overview().map(TopologyStage::of).orElse(List.of());
     }
 
     /** Returns the keyspaces or topics, largest first. */
@@ -117,51 +117,51 @@ final class ReviewView {
         return plan().overview().map(Overview::data).orElse(List.of());
     }
 
-    public List<Chapter> chapters() {
-        return review.document().chapters().stream().map(this::chapter).toList();
+    public List<PhaseSection> chapters() {
+        return review.document().chapters().stream().map(this::toPhaseSection).toList();
     }
 
-    private Chapter chapter(PlanDocument.Chapter chapter) {
-        return new Chapter(
+    private PhaseSection toPhaseSection(PlanDocument.Chapter chapter) {
+        return new PhaseSection(
                 chapter.phase().number(),
                 chapter.phase().heading(),
                 chapter.phase().expected(),
-                chapter.groups().stream().map(this::group).toList());
+                chapter.groups().stream().map(this::toSimilarSteps).toList());
     }
 
-    private Group group(StepGroup alike) {
-        return new Group(rows(alike.detailedSteps()), rows(alike.summarisedSteps()));
+    private SimilarSteps toSimilarSteps(StepGroup group) {
+        return new SimilarSteps(toStepRows(group.detailedSteps()), toStepRows(group.summarisedSteps()));
     }
 
-    private List<StepRow> rows(List<StepText> steps) {
+    private List<PlanStepRow> toStepRows(List<StepText> steps) {
         return steps.stream()
-                .map(step -> new StepRow(step, approved.contains(step.id()), review.findCommentsOn(Optional.of(step.id()))))
+                .map(step -> new PlanStepRow(step, approvedSteps.contains(step.id()), review.findCommentsOn(Optional.of(step.id()))))
                 .toList();
     }
 
-    public List<StepRow> rollback() {
-        return rows(review.document().rollback());
+    public List<PlanStepRow> rollback() {
+        return toStepRows(review.document().rollback());
     }
 
     public List<RawString> felt() {
-        return review.document().clientImpacts().stream().map(StepRow::html).toList();
+        return review.document().clientImpacts().stream().map(PlanStepRow::toHtml).toList();
     }
 
     public List<RawString> beyond() {
-        return review.document().residualRisks().stream().map(StepRow::html).toList();
+        return review.document().residualRisks().stream().map(PlanStepRow::toHtml).toList();
     }
 
-    public List<Change> changes() {
+    public List<StepChange> changes() {
         return review.difference().stream()
                 .flatMap(difference -> difference.steps().stream())
-                .map(change -> new Change(
+                .map(change -> new StepChange(
                         change.kind().name().toLowerCase(Locale.ROOT),
                         change.id() + " " + change.title(),
-                        change.fields().stream().map(ReviewView::words).toList()))
+                        change.fields().stream().map(ReviewView::describeFieldChange).toList()))
                 .toList();
     }
 
-    private static String words(PlanDifference.FieldChange field) {
+    private static String describeFieldChange(PlanDifference.FieldChange field) {
         return field.pointer() + ": " + field.oldValue().orElse("absent") + " → "
                 + field.newValue().orElse("gone");
     }

@@ -1,11 +1,11 @@
 package io.convoy.ui.program;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.wave.people.HoldService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.FormParam;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class HoldResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final HoldService holds;
     private final CallerIdentity caller;
 
-    HoldResource(Pages pages, HoldService holds, CallerIdentity caller) {
+    HoldResource(PageSupport pages, HoldService holds, CallerIdentity caller) {
         this.pages = pages;
         this.holds = holds;
         this.caller = caller;
@@ -37,20 +37,20 @@ class HoldResource {
 
     @POST
     @Path("/hold/{scope: .+}")
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Operation(hidden = true)
-    public Response hold(@PathParam("scope") String scope, @FormParam("reason") @Nullable String reason) {
-        HoldService.ActiveHold held =
-                holds.setHold(HoldScope.parse(scope), Pages.reason(reason), Optional.empty(), false, caller.actor());
-        return pages.next("/ui/program", "Held: " + Plurals.format(held.clusterCount(), "cluster"));
+    public Response setHold(@PathParam("scope") String scope, @FormParam("reason") @Nullable String reason) {
+        HoldService.ActiveHold activeHold =
+                holds.setHold(HoldScope.parse(scope), PageSupport.requireReason(reason), Optional.empty(), false, caller.actor());
+        return pages.redirectWithMessage("/ui/program", "Held: " + Plurals.format(activeHold.clusterCount(), "cluster"));
     }
 
     @POST
     @Path("/release/{scope: .+}")
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Operation(hidden = true)
-    public Response release(@PathParam("scope") String scope) {
+    public Response releaseHold(@PathParam("scope") String scope) {
         holds.removeHold(HoldScope.parse(scope), caller.actor());
-        return pages.next("/ui/program", "The hold on " + scope + " is released");
+        return pages.redirectWithMessage("/ui/program", "The hold on " + scope + " is released");
     }
 }

@@ -19,29 +19,29 @@ import java.util.stream.Collectors;
 record LimitRow(LimitUse use, String bars, long fullHours) {
 
     private static final int HEIGHT = 20;
-    private static final int LISTED = 50;
+    private static final int MAX_ROWS = 50;
 
     /**
      * Returns a limited number of rows, with the reached limits first, because a limit by label may have thousands of
      * values.
      */
-    static List<LimitRow> of(List<LimitUse> limits, List<LimitSample> week, Instant now) {
-        Map<String, List<LimitSample>> samples = week.stream().collect(Collectors.groupingBy(LimitSample::limit));
+    static List<LimitRow> of(List<LimitUse> limits, List<LimitSample> weekSamples, Instant now) {
+        Map<String, List<LimitSample>> samples = weekSamples.stream().collect(Collectors.groupingBy(LimitSample::limit));
         return limits.stream()
                 .sorted(Comparator.comparing(use -> !use.isReached()))
-                .limit(LISTED)
-                .map(use -> row(use, samples.getOrDefault(use.limit(), List.of()), now))
+                .limit(MAX_ROWS)
+                .map(use -> createRow(use, samples.getOrDefault(use.limit(), List.of()), now))
                 .toList();
     }
 
-    private static LimitRow row(LimitUse use, List<LimitSample> week, Instant now) {
+    private static LimitRow createRow(LimitUse use, List<LimitSample> weekSamples, Instant now) {
         return new LimitRow(
                 use,
-                week.stream().map(sample -> bar(sample, now)).collect(Collectors.joining()),
-                week.stream().filter(sample -> sample.used() >= sample.most()).count());
+                weekSamples.stream().map(sample -> barPath(sample, now)).collect(Collectors.joining()),
+                weekSamples.stream().filter(sample -> sample.used() >= sample.most()).count());
     }
 
-    private static String bar(LimitSample sample, Instant now) {
+    private static String barPath(LimitSample sample, Instant now) {
         long x = Duration.between(now.minus(TrendStore.RETENTION), sample.hour()).toHours();
         return "M" + x + " " + HEIGHT + "v-" + (HEIGHT * sample.used() / Math.max(sample.used(), sample.most()));
     }

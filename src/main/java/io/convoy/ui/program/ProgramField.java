@@ -21,45 +21,45 @@ import org.jspecify.annotations.Nullable;
 record ProgramField(String path, String label, String value) {
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Set<String> TEXTS = Set.of("order", "soak", "clusterSoak", "notBefore", "from", "to", "lasts");
-    private static final int MOST = 150;
+    private static final Set<String> EDITABLE_TEXT_KEYS = Set.of("order", "soak", "clusterSoak", "notBefore", "from", "to", "lasts");
+    private static final int MAX_FIELDS = 150;
 
-    static List<ProgramField> of(Program program) {
+    static List<ProgramField> listEditable(Program program) {
         try {
-            return within(JSON.readTree(ProgramSerializer.toJson(program)), "", "")
-                    .limit(MOST)
+            return collectFields(JSON.readTree(ProgramSerializer.toJson(program)), "", "")
+                    .limit(MAX_FIELDS)
                     .toList();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A program is written as JSON", e);
         }
     }
 
-    private static Stream<ProgramField> within(JsonNode node, String path, String label) {
+    private static Stream<ProgramField> collectFields(JsonNode node, String path, String label) {
         if (node.isArray()) {
             return IntStream.range(0, node.size())
                     .boxed()
-                    .flatMap(place ->
-                            within(node.get(place), path + place + ".", label + name(node.get(place), place) + " › "));
+                    .flatMap(index ->
+                            collectFields(node.get(index), path + index + ".", label + itemLabel(node.get(index), index) + " › "));
         }
-        return node.properties().stream().flatMap(field -> field(field.getKey(), field.getValue(), path, label));
+        return node.properties().stream().flatMap(field -> toFields(field.getKey(), field.getValue(), path, label));
     }
 
-    private static Stream<ProgramField> field(String key, JsonNode value, String path, String label) {
-        return value.isNumber() || (value.isTextual() && TEXTS.contains(key))
+    private static Stream<ProgramField> toFields(String key, JsonNode value, String path, String label) {
+        return value.isNumber() || (value.isTextual() && EDITABLE_TEXT_KEYS.contains(key))
                 ? Stream.of(new ProgramField(path + key, label + key, value.asText()))
-                : within(value, path + key + ".", label + key + " › ");
+                : collectFields(value, path + key + ".", label + key + " › ");
     }
 
-    private static String name(JsonNode item, int place) {
-        return item.path("name").asText(item.path("by").asText(String.valueOf(place + 1)));
+    private static String itemLabel(JsonNode item, int index) {
+        return item.path("name").asText(item.path("by").asText(String.valueOf(index + 1)));
     }
 
     /**
      * Returns the what-if change for a submitted value, or empty if it is unchanged. An emptied field is removed from
      * the program.
      */
-    Optional<String> change(@Nullable String sent) {
-        return Optional.ofNullable(sent)
+    Optional<String> change(@Nullable String submittedValue) {
+        return Optional.ofNullable(submittedValue)
                 .map(String::strip)
                 .filter(text -> !text.equals(value))
                 .map(text -> path + "=" + (text.isEmpty() ? "null" : text));

@@ -1,14 +1,14 @@
 package io.convoy.ui.program;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
-import io.convoy.api.program.SeenTimeline;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.program.VisibleTimeline;
 import io.convoy.chart.GanttChart;
 import io.convoy.chart.GanttView;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.people.ProgramProgress;
 import io.convoy.wave.timeline.Timeline;
@@ -36,20 +36,20 @@ import org.jspecify.annotations.Nullable;
 class ProgramResource {
 
     /** All waves are expanded by default if the program has at most this many clusters. */
-    private static final int FEW = 60;
+    private static final int MAX_CLUSTERS_FOR_AUTO_EXPAND = 60;
 
-    private final Pages pages;
-    private final SeenTimeline timelines;
+    private final PageSupport pages;
+    private final VisibleTimeline timelines;
     private final ProgramProgress progress;
-    private final TrendStore trends;
-    private final CallerRights rights;
+    private final TrendStore trendStore;
+    private final CallerPermissions permissions;
 
-    ProgramResource(Pages pages, SeenTimeline timelines, ProgramProgress progress, TrendStore trends, CallerRights rights) {
+    ProgramResource(PageSupport pages, VisibleTimeline timelines, ProgramProgress progress, TrendStore trendStore, CallerPermissions permissions) {
         this.pages = pages;
         this.timelines = timelines;
         this.progress = progress;
-        this.trends = trends;
-        this.rights = rights;
+        this.trendStore = trendStore;
+        this.permissions = permissions;
     }
 
     /**
@@ -67,7 +67,7 @@ class ProgramResource {
             @Nullable Instant end,
             @Nullable Instant latest,
             RawString chart,
-            List<WaveRow> waves,
+            List<WaveTableRow> waves,
             List<LimitRow> limits,
             List<HoldRow> holds)
             implements TemplateInstance {}
@@ -76,28 +76,28 @@ class ProgramResource {
     record HoldRow(String scope, String words) {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page(
+    public TemplateInstance showProgram(
             @QueryParam("zoom") @Nullable String zoom, @QueryParam("open") @Nullable List<String> open) {
-        PageView page = pages.of(Section.PROGRAM, "Program");
-        Zoom chosen = Zoom.of(zoom);
-        Span view = chosen.around(page.now());
-        Timeline timeline = timelines.present(view);
-        Predicate<String> shown = shown(timeline, open == null ? List.of() : open);
-        GanttView drawn = new GanttView(
-                chosen == Zoom.ALL ? timeline.fullRange() : view, page.zone(), shown, name -> "/ui/clusters/" + name);
+        PageView page = pages.createView(Section.PROGRAM, "Program");
+        Zoom selectedZoom = Zoom.parseOrAll(zoom);
+        Span visibleRange = selectedZoom.rangeAround(page.now());
+        Timeline timeline = timelines.loadTimeline(visibleRange);
+        Predicate<String> isExpanded = expandedWaves(timeline, open == null ? List.of() : open);
+        GanttView ganttView = new GanttView(
+                selectedZoom == Zoom.ALL ? timeline.fullRange() : visibleRange, page.zone(), isExpanded, name -> "/ui/clusters/" + name);
         return new ProgramPage(
                 page,
                 List.of(Zoom.values()),
-                chosen,
+                selectedZoom,
                 timeline.end().likely().orElse(null),
                 timeline.end().latest().orElse(null),
-                new RawString(GanttChart.render(timeline, drawn)),
+                new RawString(GanttChart.render(timeline, ganttView)),
                 timeline.waves().stream()
-                        .map(wave -> new WaveRow(wave, shown.test(wave.name())))
+                        .map(wave -> new WaveTableRow(wave, isExpanded.test(wave.name())))
                         .toList(),
-                rights.seeAll() ? LimitRow.of(progress.listLimitUsage(), trends.listLimitSamples(), page.now()) : List.of(),
+                permissions.canSeeAllClusters() ? LimitRow.of(progress.listLimitUsage(), trendStore.listLimitSamples(), page.now()) : List.of(),
                 timeline.holds().stream()
                         .map(hold -> new HoldRow(hold.scope().value(), GanttChart.describeHold(hold, page.zone())))
                         .toList());
@@ -107,12 +107,12 @@ class ProgramResource {
      * Returns which waves are expanded: the requested ones or, by default, all waves of a small program and none of a
      * large one.
      */
-    private static Predicate<String> shown(Timeline timeline, List<String> open) {
-        boolean few = timeline.waves().stream()
+    private static Predicate<String> expandedWaves(Timeline timeline, List<String> requestedWaves) {
+        boolean isSmallProgram = timeline.waves().stream()
                         .map(Wave::clusters)
                         .mapToInt(List::size)
                         .sum()
-                <= FEW;
-        return name -> open.isEmpty() ? few : open.contains(name);
+                <= MAX_CLUSTERS_FOR_AUTO_EXPAND;
+        return name -> requestedWaves.isEmpty() ? isSmallProgram : requestedWaves.contains(name);
     }
 }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** The predicted effect of a program change, prepared for the editor page. */
 record TrialView(Trial trial) {
 
-    private static final int SHOWN = 50;
+    private static final int MAX_CLUSTERS_SHOWN = 50;
 
     /** The expected end of a program, wave or cluster, before ({@code now}) and after ({@code then}) the change. */
-    record Row(Shift shift) {
+    record EndShiftRow(Shift shift) {
 
         public String name() {
             return shift.name();
@@ -32,19 +32,19 @@ record TrialView(Trial trial) {
 
         public String later() {
             return shift.later()
-                    .map(Row::words)
+                    .map(EndShiftRow::describeShift)
                     .orElse(shift.then().likely().isPresent() ? "now it never ends" : "never");
         }
 
-        private static String words(Duration later) {
-            return later.isZero()
+        private static String describeShift(Duration delay) {
+            return delay.isZero()
                     ? "the same"
-                    : DurationText.format(later.abs()) + (later.isNegative() ? " sooner" : " later");
+                    : DurationText.format(delay.abs()) + (delay.isNegative() ? " sooner" : " later");
         }
     }
 
     /** One line of the program's diff. */
-    record Line(LineChange change) {
+    record DiffLine(LineChange change) {
 
         public String sign() {
             return switch (change.kind()) {
@@ -63,16 +63,16 @@ record TrialView(Trial trial) {
         }
     }
 
-    public Row end() {
-        return new Row(trial.end());
+    public EndShiftRow end() {
+        return new EndShiftRow(trial.end());
     }
 
-    public List<Row> waves() {
-        return trial.waves().stream().map(Row::new).toList();
+    public List<EndShiftRow> waves() {
+        return trial.waves().stream().map(EndShiftRow::new).toList();
     }
 
-    public List<Row> clusters() {
-        return trial.clusters().stream().limit(SHOWN).map(Row::new).toList();
+    public List<EndShiftRow> clusters() {
+        return trial.clusters().stream().limit(MAX_CLUSTERS_SHOWN).map(EndShiftRow::new).toList();
     }
 
     public long sooner() {
@@ -83,8 +83,8 @@ record TrialView(Trial trial) {
         return trial.later();
     }
 
-    public List<Line> lines() {
-        return trial.changes().stream().map(Line::new).toList();
+    public List<DiffLine> lines() {
+        return trial.changes().stream().map(DiffLine::new).toList();
     }
 
     public Map<String, String> never() {

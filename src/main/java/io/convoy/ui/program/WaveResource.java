@@ -1,14 +1,14 @@
 package io.convoy.ui.program;
 
-import io.convoy.api.http.Needs;
-import io.convoy.api.program.SeenTimeline;
-import io.convoy.api.program.WaveOrders;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.program.VisibleTimeline;
+import io.convoy.api.program.CallerWaveCommands;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
-import io.convoy.ui.page.Address;
+import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.timeline.Timeline;
 import io.quarkus.qute.CheckedTemplate;
@@ -32,70 +32,70 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.TEXT_HTML)
 class WaveResource {
 
-    private final Pages pages;
-    private final SeenTimeline timelines;
-    private final WaveOrders orders;
+    private final PageSupport pages;
+    private final VisibleTimeline timelines;
+    private final CallerWaveCommands commands;
 
-    WaveResource(Pages pages, SeenTimeline timelines, WaveOrders orders) {
+    WaveResource(PageSupport pages, VisibleTimeline timelines, CallerWaveCommands commands) {
         this.pages = pages;
         this.timelines = timelines;
-        this.orders = orders;
+        this.commands = commands;
     }
 
     /** The template of the wave page, with its clusters and available actions. */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record WavePage(PageView page, WaveRow wave, List<WaveAct> acts) implements TemplateInstance {}
+    record WavePage(PageView page, WaveTableRow wave, List<WaveActionButton> acts) implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page(@PathParam("name") String name) {
-        PageView page = pages.of(Section.PROGRAM, "Wave " + name);
-        Timeline.Wave wave = timelines.present(new Span(page.now(), page.now().plusSeconds(1))).waves().stream()
-                .filter(one -> one.name().equals(name))
+    public TemplateInstance showWave(@PathParam("name") String name) {
+        PageView page = pages.createView(Section.PROGRAM, "Wave " + name);
+        Timeline.Wave wave = timelines.loadTimeline(new Span(page.now(), page.now().plusSeconds(1))).waves().stream()
+                .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> Refusal.notFound("The program has no wave '" + name + "': the page Program lists them"));
-        return new WavePage(page, new WaveRow(wave, true), WaveAct.of(wave));
+        return new WavePage(page, new WaveTableRow(wave, true), WaveActionButton.listAvailable(wave));
     }
 
     @POST
     @Path("/start")
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Operation(hidden = true)
-    public Response start(@PathParam("name") String name) {
-        orders.start(name);
-        return next(name, "is started");
+    public Response startWave(@PathParam("name") String name) {
+        commands.startWave(name);
+        return redirectToWave(name, "is started");
     }
 
     @POST
     @Path("/pause")
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Operation(hidden = true)
-    public Response pause(@PathParam("name") String name) {
-        orders.pause(name);
-        return next(name, "is paused");
+    public Response pauseWave(@PathParam("name") String name) {
+        commands.pauseWave(name);
+        return redirectToWave(name, "is paused");
     }
 
     @POST
     @Path("/resume")
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Operation(hidden = true)
-    public Response resume(@PathParam("name") String name) {
-        orders.resume(name);
-        return next(name, "continues");
+    public Response resumeWave(@PathParam("name") String name) {
+        commands.resumeWave(name);
+        return redirectToWave(name, "continues");
     }
 
     @POST
     @Path("/abort")
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Operation(hidden = true)
-    public Response abort(@PathParam("name") String name) {
-        orders.abort(name);
-        return next(name, "is aborted");
+    public Response abortWave(@PathParam("name") String name) {
+        commands.abortWave(name);
+        return redirectToWave(name, "is aborted");
     }
 
-    private Response next(String name, String said) {
-        return pages.next("/ui/waves/" + Address.encoded(name), "Wave " + name + " " + said);
+    private Response redirectToWave(String name, String message) {
+        return pages.redirectWithMessage("/ui/waves/" + ConsoleUrl.encode(name), "Wave " + name + " " + message);
     }
 }

@@ -16,25 +16,25 @@ enum Zoom {
     ALL("All", Duration.ofDays(366));
 
     /** A quarter of the visible range lies in the past. */
-    private static final int PAST = 4;
+    private static final int PAST_SHARE_DIVISOR = 4;
 
-    private final String words;
+    private final String label;
     private final Duration length;
 
-    Zoom(String words, Duration length) {
-        this.words = words;
+    Zoom(String label, Duration length) {
+        this.label = label;
         this.length = length;
     }
 
-    static Zoom of(@Nullable String name) {
+    static Zoom parseOrAll(@Nullable String name) {
         return Arrays.stream(values())
                 .filter(zoom -> zoom.id().equals(name))
                 .findFirst()
                 .orElse(ALL);
     }
 
-    Span around(Instant now) {
-        Instant from = now.minus(length.dividedBy(PAST));
+    Span rangeAround(Instant now) {
+        Instant from = now.minus(length.dividedBy(PAST_SHARE_DIVISOR));
         return new Span(from, from.plus(length));
     }
 
@@ -44,6 +44,6 @@ enum Zoom {
     }
 
     public String words() {
-        return words;
+        return label;
     }
 }

@@ -1,14 +1,14 @@
 package io.convoy.ui.proof;
 
 import io.convoy.api.audit.AuditSearch;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
 import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -33,17 +33,17 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class AuditResource {
 
-    private static final int SHOWN = 100;
-    private static final int MOST_FOLLOWED = 500;
+    private static final int PAGE_SIZE = 100;
+    private static final int MAX_CONSEQUENCES = 500;
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final AuditLog audit;
-    private final AuditConsequenceFinder thread;
+    private final AuditConsequenceFinder consequenceFinder;
 
-    AuditResource(Pages pages, AuditLog audit, AuditConsequenceFinder thread) {
+    AuditResource(PageSupport pages, AuditLog audit, AuditConsequenceFinder consequenceFinder) {
         this.pages = pages;
         this.audit = audit;
-        this.thread = thread;
+        this.consequenceFinder = consequenceFinder;
     }
 
     /**
@@ -53,62 +53,62 @@ class AuditResource {
      * @param older the URL of the next page of older entries; empty if there is none
      */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record AuditPage(PageView page, Map<String, String> search, List<AuditRow> entries, String older)
+    record AuditPage(PageView page, Map<String, String> search, List<AuditTableRow> entries, String older)
             implements TemplateInstance {}
 
     /** The template that shows one entry and the entries that resulted from it. */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record ConsequencesPage(PageView page, AuditRow first, List<AuditRow> entries) implements TemplateInstance {}
+    record ConsequencesPage(PageView page, AuditTableRow first, List<AuditTableRow> entries) implements TemplateInstance {}
 
     @GET
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Operation(hidden = true)
-    public TemplateInstance search(@BeanParam AuditSearch search, @QueryParam("before") @Nullable String before) {
-        PageView page = pages.of(Section.AUDIT, "Audit");
-        long first = before != null && before.matches("\\d{1,18}") ? Long.parseLong(before) : Long.MAX_VALUE;
-        List<AuditEntry> found = audit.searchEntries(search.query(), first, SHOWN);
-        Map<String, String> asked = asked(search);
-        String older = found.size() < SHOWN
+    public TemplateInstance searchEntries(@BeanParam AuditSearch search, @QueryParam("before") @Nullable String before) {
+        PageView page = pages.createView(Section.AUDIT, "Audit");
+        long beforeSequence = before != null && before.matches("\\d{1,18}") ? Long.parseLong(before) : Long.MAX_VALUE;
+        List<AuditEntry> matches = audit.searchEntries(search.toQuery(), beforeSequence, PAGE_SIZE);
+        Map<String, String> fields = searchFields(search);
+        String olderUrl = matches.size() < PAGE_SIZE
                 ? ""
-                : asked.entrySet().stream()
+                : fields.entrySet().stream()
                         .filter(field -> !field.getValue().isEmpty())
                         .map(field -> field.getKey() + "=" + page.url(field.getValue()) + "&")
                         .collect(Collectors.joining(
                                 "",
                                 "/ui/audit?",
-                                "before=" + found.get(SHOWN - 1).sequence()));
-        return new AuditPage(page, asked, rows(found), older);
+                                "before=" + matches.get(PAGE_SIZE - 1).sequence()));
+        return new AuditPage(page, fields, toRows(matches), olderUrl);
     }
 
-    private static Map<String, String> asked(AuditSearch search) {
-        Map<String, String> asked = new LinkedHashMap<>();
-        asked.put("who", text(search.who()));
-        asked.put("act", text(search.act()));
-        asked.put("cluster", text(search.cluster()));
-        asked.put("from", text(search.from()));
-        asked.put("until", text(search.until()));
-        asked.put("text", text(search.text()));
-        return asked;
+    private static Map<String, String> searchFields(AuditSearch search) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("who", nullToEmpty(search.who()));
+        fields.put("act", nullToEmpty(search.act()));
+        fields.put("cluster", nullToEmpty(search.cluster()));
+        fields.put("from", nullToEmpty(search.from()));
+        fields.put("until", nullToEmpty(search.until()));
+        fields.put("text", nullToEmpty(search.text()));
+        return fields;
     }
 
-    private static String text(@Nullable String field) {
+    private static String nullToEmpty(@Nullable String field) {
         return field == null ? "" : field;
     }
 
     @GET
     @Path("/{sequence: \\d{1,18}}")
-    @Needs(Permission.AUDIT_READ)
+    @RequiresPermission(Permission.AUDIT_READ)
     @Operation(hidden = true)
-    public TemplateInstance consequences(@PathParam("sequence") long sequence) {
-        PageView page = pages.of(Section.AUDIT, "Entry " + sequence + " and what followed");
-        List<AuditRow> entries = rows(thread.findConsequences(sequence, MOST_FOLLOWED));
+    public TemplateInstance showConsequences(@PathParam("sequence") long sequence) {
+        PageView page = pages.createView(Section.AUDIT, "Entry " + sequence + " and what followed");
+        List<AuditTableRow> entries = toRows(consequenceFinder.findConsequences(sequence, MAX_CONSEQUENCES));
         if (entries.isEmpty()) {
             throw Refusal.notFound("The audit log has no entry " + sequence);
         }
         return new ConsequencesPage(page, entries.get(0), entries.subList(1, entries.size()));
     }
 
-    private static List<AuditRow> rows(List<AuditEntry> entries) {
-        return entries.stream().map(AuditRow::new).toList();
+    private static List<AuditTableRow> toRows(List<AuditEntry> entries) {
+        return entries.stream().map(AuditTableRow::new).toList();
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.ui.proof;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -30,23 +30,23 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class EvidenceListResource {
 
-    private static final int MOST_SHOWN = 500;
+    private static final int MAX_ROWS = 500;
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final RunService runs;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    EvidenceListResource(Pages pages, RunService runs, CallerRights rights) {
+    EvidenceListResource(PageSupport pages, RunService runs, CallerPermissions permissions) {
         this.pages = pages;
         this.runs = runs;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** A row that summarises a cluster's latest run. */
-    record ProofRow(String cluster, String outcome, String wave, Instant at) {
+    record EvidenceRow(String cluster, String outcome, String wave, Instant at) {
 
-        static ProofRow of(Run run) {
-            return new ProofRow(
+        static EvidenceRow of(Run run) {
+            return new EvidenceRow(
                     run.cluster().value(),
                     run.state().word().toLowerCase(Locale.ROOT).replace('_', ' '),
                     run.wave(),
@@ -61,21 +61,21 @@ class EvidenceListResource {
      * @param all the number of matches, including those not shown
      */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record EvidenceListPage(PageView page, String text, List<ProofRow> clusters, int all) implements TemplateInstance {}
+    record EvidenceListPage(PageView page, String text, List<EvidenceRow> clusters, int all) implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance list(@QueryParam("q") @Nullable String text) {
-        PageView page = pages.of(Section.EVIDENCE, "Evidence");
-        String wanted = text == null ? "" : text.strip();
-        List<ProofRow> found = runs.latestByCluster().entrySet().stream()
-                .filter(run -> run.getKey().value().contains(wanted) && rights.see(run.getKey()))
+    public TemplateInstance listEvidence(@QueryParam("q") @Nullable String text) {
+        PageView page = pages.createView(Section.EVIDENCE, "Evidence");
+        String nameFilter = text == null ? "" : text.strip();
+        List<EvidenceRow> rows = runs.latestByCluster().entrySet().stream()
+                .filter(run -> run.getKey().value().contains(nameFilter) && permissions.canSeeCluster(run.getKey()))
                 .map(Map.Entry::getValue)
                 .sorted(Comparator.comparing(Run::changedAt).reversed())
-                .map(ProofRow::of)
+                .map(EvidenceRow::of)
                 .toList();
         return new EvidenceListPage(
-                page, wanted, found.stream().limit(MOST_SHOWN).toList(), found.size());
+                page, nameFilter, rows.stream().limit(MAX_ROWS).toList(), rows.size());
     }
 }

@@ -1,14 +1,14 @@
 package io.convoy.ui.proof;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.ClusterName;
 import io.convoy.evidence.EvidenceDocument;
 import io.convoy.evidence.EvidencePage;
 import io.convoy.evidence.EvidenceReports;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.RawString;
@@ -29,11 +29,11 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.TEXT_HTML)
 class EvidenceResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final EvidenceReports reports;
     private final CallerIdentity caller;
 
-    EvidenceResource(Pages pages, EvidenceReports reports, CallerIdentity caller) {
+    EvidenceResource(PageSupport pages, EvidenceReports reports, CallerIdentity caller) {
         this.pages = pages;
         this.reports = reports;
         this.caller = caller;
@@ -44,27 +44,27 @@ class EvidenceResource {
     record EvidencePageOf(PageView page, String cluster, RawString report) implements TemplateInstance {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public TemplateInstance page(@PathParam("name") ClusterName name) {
-        PageView page = pages.of(Section.EVIDENCE, "Evidence of " + name);
-        return new EvidencePageOf(page, name.value(), new RawString(EvidencePage.renderBody(document(name))));
+    public TemplateInstance showEvidence(@PathParam("name") ClusterName name) {
+        PageView page = pages.createView(Section.EVIDENCE, "Evidence of " + name);
+        return new EvidencePageOf(page, name.value(), new RawString(EvidencePage.renderBody(loadDocument(name))));
     }
 
     @GET
     @Path("/report.{form: html|json}")
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public Response report(@PathParam("name") ClusterName name, @PathParam("form") String form) {
-        EvidenceDocument document = document(name);
-        boolean page = form.equals("html");
-        return Response.ok(page ? EvidencePage.renderPage(document) : document.json())
-                .type(page ? MediaType.TEXT_HTML : MediaType.APPLICATION_JSON)
+    public Response downloadReport(@PathParam("name") ClusterName name, @PathParam("form") String form) {
+        EvidenceDocument document = loadDocument(name);
+        boolean isHtml = form.equals("html");
+        return Response.ok(isHtml ? EvidencePage.renderPage(document) : document.json())
+                .type(isHtml ? MediaType.TEXT_HTML : MediaType.APPLICATION_JSON)
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"evidence-" + name + "." + form + "\"")
                 .build();
     }
 
-    private EvidenceDocument document(ClusterName name) {
+    private EvidenceDocument loadDocument(ClusterName name) {
         return reports.createReport(name, caller.actor());
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.ui.runs;
 
 import io.convoy.api.runs.StepView;
-import io.convoy.ui.page.Look;
+import io.convoy.ui.page.StateStyle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,18 +14,18 @@ import java.util.Set;
  */
 record PhaseView(int number, String name, List<StepView> steps) {
 
-    private static final Set<String> ACTIVE = Set.of("UNDER_WAY", "FAILED", "UNDOING");
+    private static final Set<String> ACTIVE_STATUSES = Set.of("UNDER_WAY", "FAILED", "UNDOING");
 
     /** Groups consecutive steps by phase. A phase name that recurs later starts a new group. */
-    static List<PhaseView> of(List<StepView> steps) {
+    static List<PhaseView> groupByPhase(List<StepView> steps) {
         List<PhaseView> phases = new ArrayList<>();
-        int begin = 0;
+        int phaseStart = 0;
         for (int i = 1; i <= steps.size(); i++) {
             if (i == steps.size()
-                    || !steps.get(i).phase().equals(steps.get(begin).phase())) {
+                    || !steps.get(i).phase().equals(steps.get(phaseStart).phase())) {
                 phases.add(new PhaseView(
-                        phases.size() + 1, steps.get(begin).phase(), List.copyOf(steps.subList(begin, i))));
-                begin = i;
+                        phases.size() + 1, steps.get(phaseStart).phase(), List.copyOf(steps.subList(phaseStart, i))));
+                phaseStart = i;
             }
         }
         return phases;
@@ -36,38 +36,38 @@ record PhaseView(int number, String name, List<StepView> steps) {
     }
 
     boolean isActive() {
-        return steps.stream().anyMatch(step -> ACTIVE.contains(step.status()));
+        return steps.stream().anyMatch(step -> ACTIVE_STATUSES.contains(step.status()));
     }
 
     public long done() {
         return steps.stream().filter(step -> step.status().equals("DONE")).count();
     }
 
-    public Look look() {
+    public StateStyle look() {
         return steps.stream()
                 .map(StepView::status)
-                .filter(ACTIVE::contains)
+                .filter(ACTIVE_STATUSES::contains)
                 .findFirst()
-                .map(Look::ofStep)
-                .orElseGet(this::still);
+                .map(StateStyle::ofStep)
+                .orElseGet(this::inactiveStyle);
     }
 
-    private Look still() {
+    private StateStyle inactiveStyle() {
         if (done() == steps.size()) {
-            return Look.ofStep("DONE");
+            return StateStyle.ofStep("DONE");
         }
-        boolean undone = steps.stream().anyMatch(step -> step.status().equals("UNDONE"));
-        return Look.ofStep(undone ? "UNDONE" : done() > 0 ? "UNDER_WAY" : "PENDING");
+        boolean hasUndoneStep = steps.stream().anyMatch(step -> step.status().equals("UNDONE"));
+        return StateStyle.ofStep(hasUndoneStep ? "UNDONE" : done() > 0 ? "UNDER_WAY" : "PENDING");
     }
 
     /** Returns the time spent on the started steps plus the expected time of the pending ones. */
     public Duration length() {
         return steps.stream()
-                .map(step -> step.status().equals("PENDING") ? step.expected() : took(step))
+                .map(step -> step.status().equals("PENDING") ? step.expected() : elapsedTime(step))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    static Duration took(StepView step) {
+    static Duration elapsedTime(StepView step) {
         return Duration.ofMillis((long) (step.seconds() * 1000));
     }
 }

@@ -1,13 +1,13 @@
 package io.convoy.ui.runs;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.RunStates;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.RunStateNames;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -28,29 +28,29 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class RunListResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final RunService runs;
-    private final CallerRights rights;
+    private final CallerPermissions permissions;
 
-    RunListResource(Pages pages, RunService runs, CallerRights rights) {
+    RunListResource(PageSupport pages, RunService runs, CallerPermissions permissions) {
         this.pages = pages;
         this.runs = runs;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** The template of the run list, newest run first. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record RunListPage(PageView page, RunList list) implements TemplateInstance {}
+    record RunListPage(PageView page, RunListView list) implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page(
+    public TemplateInstance showRuns(
             @QueryParam("state") @Nullable String state, @QueryParam("page") @Nullable String number) {
-        PageView page = pages.of(Section.RUNS, "Runs");
-        List<Run> seen =
-                runs.listAll().stream().filter(run -> rights.see(run.cluster())).toList();
-        String wanted = state == null || state.isBlank() ? "" : Objects.requireNonNullElse(RunStates.parse(state), "");
-        return new RunListPage(page, new RunList(seen, wanted, Pages.number(number), pages.address()));
+        PageView page = pages.createView(Section.RUNS, "Runs");
+        List<Run> visibleRuns =
+                runs.listAll().stream().filter(run -> permissions.canSeeCluster(run.cluster())).toList();
+        String stateFilter = state == null || state.isBlank() ? "" : Objects.requireNonNullElse(RunStateNames.parse(state), "");
+        return new RunListPage(page, new RunListView(visibleRuns, stateFilter, PageSupport.parsePageNumber(number), pages.currentUrl()));
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.ui.runs;
 
-import io.convoy.api.http.CallerRights;
-import io.convoy.api.http.Needs;
-import io.convoy.api.runs.RunOrders;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.runs.CallerRunCommands;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.RunAbandonment;
@@ -12,7 +12,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -36,27 +36,27 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class RunResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final RunService runs;
-    private final RunOrders orders;
-    private final Surroundings surroundings;
-    private final CallerRights rights;
+    private final CallerRunCommands commands;
+    private final ExternalActivityLoader activityLoader;
+    private final CallerPermissions permissions;
     private final RunOverrides overrides;
     private final RunAbandonment abandonment;
 
     RunResource(
-            Pages pages,
+            PageSupport pages,
             RunService runs,
-            RunOrders orders,
-            Surroundings surroundings,
-            CallerRights rights,
+            CallerRunCommands commands,
+            ExternalActivityLoader activityLoader,
+            CallerPermissions permissions,
             RunOverrides overrides,
             RunAbandonment abandonment) {
         this.pages = pages;
         this.runs = runs;
-        this.orders = orders;
-        this.surroundings = surroundings;
-        this.rights = rights;
+        this.commands = commands;
+        this.activityLoader = activityLoader;
+        this.permissions = permissions;
         this.overrides = overrides;
         this.abandonment = abandonment;
     }
@@ -66,92 +66,92 @@ class RunResource {
      */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record RunPage(
-            PageView page, RunView view, @Nullable ClientsView clients, Surroundings.Others others, WaysOut waysOut)
+            PageView page, RunPageView view, @Nullable ClientLatencyView clients, ExternalActivityLoader.ExternalActivity others, RunOverrideOptions waysOut)
             implements TemplateInstance {}
 
     @GET
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public TemplateInstance page(@PathParam("id") String id, @QueryParam("phase") @Nullable String phase) {
-        PageView page = pages.of(Section.RUNS, "Run of");
+    public TemplateInstance showRun(@PathParam("id") String id, @QueryParam("phase") @Nullable String phase) {
+        PageView page = pages.createView(Section.RUNS, "Run of");
         RunReport report = runs.createReport(RunId.parse(id));
-        Optional<Integer> chosen = Optional.ofNullable(phase)
+        Optional<Integer> phaseNumber = Optional.ofNullable(phase)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt);
-        String reason = rights.told(report.run().state().reason());
+        String reason = permissions.redactReason(report.run().state().reason());
         return new RunPage(
-                page.titled("Run of " + report.run().cluster()),
-                RunView.of(report, reason, chosen, page.now()),
-                surroundings.clients(report.run(), page.zone()).orElse(null),
-                surroundings.others(report.run()),
-                WaysOut.of(report, overrides.findRequirement(report.run()), abandonment.listLeftovers(report.run())));
+                page.withTitle("Run of " + report.run().cluster()),
+                RunPageView.of(report, reason, phaseNumber, page.now()),
+                activityLoader.loadClientLatency(report.run(), page.zone()).orElse(null),
+                activityLoader.loadActivity(report.run()),
+                RunOverrideOptions.of(report, overrides.findRequirement(report.run()), abandonment.listLeftovers(report.run())));
     }
 
     /** The template that shows the run's state after one of its events. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record ReplayPage(PageView page, Run run, Replay replay) implements TemplateInstance {}
+    record ReplayPage(PageView page, Run run, RunReplay replay) implements TemplateInstance {}
 
     @GET
     @Path("/replay")
-    @Needs(Permission.FLEET_READ)
+    @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
-    public TemplateInstance replay(@PathParam("id") String id, @QueryParam("event") @Nullable String event) {
+    public TemplateInstance showReplay(@PathParam("id") String id, @QueryParam("event") @Nullable String event) {
         RunReport report = runs.createReport(RunId.parse(id));
         return new ReplayPage(
-                pages.of(Section.RUNS, "Replay of " + report.run().cluster()).still(),
+                pages.createView(Section.RUNS, "Replay of " + report.run().cluster()).withoutLiveUpdates(),
                 report.run(),
-                Replay.of(report.steps(), Pages.number(event)));
+                RunReplay.of(report.steps(), PageSupport.parsePageNumber(event)));
     }
 
     @POST
     @Path("/pause")
-    @Needs(Permission.MOVE_STOP)
+    @RequiresPermission(Permission.MOVE_STOP)
     @Operation(hidden = true)
-    public Response pause(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.pause(RunId.parse(id), Pages.reason(reason));
-        return next(id, "The run stops at its next safe point");
+    public Response pauseRun(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
+        commands.pauseRun(RunId.parse(id), PageSupport.requireReason(reason));
+        return redirectToRun(id, "The run stops at its next safe point");
     }
 
     @POST
     @Path("/resume")
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Operation(hidden = true)
-    public Response resume(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.resume(RunId.parse(id), Pages.reason(reason));
-        return next(id, "The run continues");
+    public Response resumeRun(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
+        commands.resumeRun(RunId.parse(id), PageSupport.requireReason(reason));
+        return redirectToRun(id, "The run continues");
     }
 
     @POST
     @Path("/retry")
-    @Needs(Permission.MOVE_START)
+    @RequiresPermission(Permission.MOVE_START)
     @Operation(hidden = true)
-    public Response retry(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.retry(RunId.parse(id), Pages.reason(reason));
-        return next(id, "The step is tried again");
+    public Response retryStep(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
+        commands.retryRun(RunId.parse(id), PageSupport.requireReason(reason));
+        return redirectToRun(id, "The step is tried again");
     }
 
     @POST
     @Path("/rollback")
-    @Needs(Permission.MOVE_UNDO)
+    @RequiresPermission(Permission.MOVE_UNDO)
     @Operation(hidden = true)
     public Response rollBack(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.rollBack(RunId.parse(id), Pages.reason(reason));
-        return next(id, "The run undoes its steps, the last one first");
+        commands.rollBackRun(RunId.parse(id), PageSupport.requireReason(reason));
+        return redirectToRun(id, "The run undoes its steps, the last one first");
     }
 
     @POST
     @Path("/answer")
-    @Needs(Permission.GATE_ANSWER)
+    @RequiresPermission(Permission.GATE_ANSWER)
     @Operation(hidden = true)
-    public Response answer(
+    public Response answerGate(
             @PathParam("id") String id,
             @FormParam("step") @Nullable String step,
             @FormParam("reason") @Nullable String reason) {
-        orders.confirm(RunId.parse(id), StepId.parse(step == null ? "" : step), Pages.reason(reason));
-        return next(id, "Your answer was recorded");
+        commands.confirmStep(RunId.parse(id), StepId.parse(step == null ? "" : step), PageSupport.requireReason(reason));
+        return redirectToRun(id, "Your answer was recorded");
     }
 
-    private Response next(String id, String said) {
-        return pages.next("/ui/runs/" + RunId.parse(id), said);
+    private Response redirectToRun(String id, String message) {
+        return pages.redirectWithMessage("/ui/runs/" + RunId.parse(id), message);
     }
 }

@@ -36,23 +36,23 @@ class SessionFilter {
      */
     @ServerRequestFilter(priority = Priorities.AUTHENTICATION + 10)
     @Nullable
-    Response identify(ContainerRequestContext request) {
+    Response authenticate(ContainerRequestContext request) {
         if (!request.getUriInfo().getPath().startsWith("/ui")) {
             return null;
         }
-        Optional<TokenHolder> holder = Optional.ofNullable(request.getCookies().get(SignInResource.SESSION))
+        Optional<TokenHolder> holder = Optional.ofNullable(request.getCookies().get(SignInResource.SESSION_COOKIE))
                 .map(Cookie::getValue)
                 .flatMap(sessions::findHolder);
-        holder.ifPresent(caller::is);
-        return holder.isPresent() || !holders.isTokenRequired() ? null : signIn(request);
+        holder.ifPresent(caller::authenticateAs);
+        return holder.isPresent() || !holders.isTokenRequired() ? null : redirectToSignIn(request);
     }
 
-    private static Response signIn(ContainerRequestContext request) {
-        URI asked = request.getUriInfo().getRequestUri();
-        String query = asked.getRawQuery();
-        String next =
-                request.getMethod().equals("GET") ? asked.getRawPath() + (query == null ? "" : "?" + query) : "/ui";
-        return Response.seeOther(URI.create("/sign-in?next=" + URLEncoder.encode(next, StandardCharsets.UTF_8)))
+    private static Response redirectToSignIn(ContainerRequestContext request) {
+        URI uri = request.getUriInfo().getRequestUri();
+        String query = uri.getRawQuery();
+        String returnPath =
+                request.getMethod().equals("GET") ? uri.getRawPath() + (query == null ? "" : "?" + query) : "/ui";
+        return Response.seeOther(URI.create("/sign-in?next=" + URLEncoder.encode(returnPath, StandardCharsets.UTF_8)))
                 .build();
     }
 }

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class SignInResource {
 
-    static final String SESSION = "convoy-session";
+    static final String SESSION_COOKIE = "convoy-session";
 
-    private static final String HOME = "/ui";
+    private static final String HOME_PATH = "/ui";
 
     private final ConsoleSessions sessions;
     private final CallerIdentity caller;
@@ -50,8 +50,8 @@ class SignInResource {
 
     @GET
     @Operation(hidden = true)
-    public TemplateInstance page(@QueryParam("next") @Nullable String next) {
-        return new SignInPage(own(next), "");
+    public TemplateInstance showSignIn(@QueryParam("next") @Nullable String next) {
+        return new SignInPage(safeRedirectPath(next), "");
     }
 
     @POST
@@ -60,23 +60,23 @@ class SignInResource {
             @FormParam("token") @Nullable String token,
             @FormParam("next") @Nullable String next,
             @Context UriInfo uri) {
-        Optional<String> key = sessions.signIn(token == null ? "" : token.strip(), caller.address());
-        return key.map(known -> Response.seeOther(URI.create(own(next)))
-                        .cookie(cookie(known, (int) ConsoleSessions.LIFETIME.toSeconds(), uri))
+        Optional<String> sessionKey = sessions.signIn(token == null ? "" : token.strip(), caller.address());
+        return sessionKey.map(openedKey -> Response.seeOther(URI.create(safeRedirectPath(next)))
+                        .cookie(sessionCookie(openedKey, (int) ConsoleSessions.LIFETIME.toSeconds(), uri))
                         .build())
                 .orElseGet(() -> Response.status(Response.Status.UNAUTHORIZED)
                         .entity(new SignInPage(
-                                own(next),
+                                safeRedirectPath(next),
                                 "Convoy does not know this token. Perhaps it has expired or was revoked: an"
                                         + " administrator creates a new one with ./convoy token create"))
                         .build());
     }
 
-    static NewCookie cookie(String key, int seconds, UriInfo uri) {
-        return new NewCookie.Builder(SESSION)
+    static NewCookie sessionCookie(String key, int maxAgeSeconds, UriInfo uri) {
+        return new NewCookie.Builder(SESSION_COOKIE)
                 .value(key)
-                .path(HOME)
-                .maxAge(seconds)
+                .path(HOME_PATH)
+                .maxAge(maxAgeSeconds)
                 .httpOnly(true)
                 .secure("https".equals(uri.getRequestUri().getScheme()))
                 .sameSite(NewCookie.SameSite.STRICT)
@@ -84,11 +84,11 @@ class SignInResource {
     }
 
     /** Returns the path if it belongs to the console, and the home page otherwise. This prevents open redirects. */
-    static String own(@Nullable String next) {
+    static String safeRedirectPath(@Nullable String next) {
         return next != null
                         && next.matches("/ui([/?][-\\w.~!$&'()*+,;=:@/?%]*)?")
                         && !next.matches(".*%(?!\\p{XDigit}{2}).*")
                 ? next
-                : HOME;
+                : HOME_PATH;
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.ui.session;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.tokens.ConsoleSessions;
 import io.smallrye.common.annotation.Blocking;
@@ -26,14 +26,14 @@ class SignOutResource {
     }
 
     @POST
-    @Needs(value = Permission.ME_READ, anywhere = true)
+    @RequiresPermission(value = Permission.ME_READ, anywhere = true)
     @Operation(hidden = true)
-    public Response signOut(@CookieParam(SignInResource.SESSION) @Nullable String key, @Context UriInfo uri) {
+    public Response signOut(@CookieParam(SignInResource.SESSION_COOKIE) @Nullable String key, @Context UriInfo uri) {
         if (key != null) {
             sessions.signOut(key);
         }
         return Response.seeOther(URI.create("/sign-in"))
-                .cookie(SignInResource.cookie("", 0, uri))
+                .cookie(SignInResource.sessionCookie("", 0, uri))
                 .build();
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.ui.settings;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.discovery.DiscoveryService;
 import io.convoy.inventory.document.InventoryExport;
@@ -26,14 +26,14 @@ class DiscoveryResource {
     }
 
     @POST
-    @Needs(Permission.INVENTORY_DISCOVER)
+    @RequiresPermission(Permission.INVENTORY_DISCOVER)
     @Operation(hidden = true)
     public Response discover(
             @FormParam("address") @Nullable String address, @FormParam("credentials") @Nullable String credentials) {
-        Map<String, String> way =
+        Map<String, String> connectionOptions =
                 credentials == null || credentials.isBlank() ? Map.of() : Map.of("credentials", credentials.strip());
         return Response.ok(
-                        InventoryExport.toYaml(discoveries.discoverFleet(address == null ? "" : address.strip(), way)),
+                        InventoryExport.toYaml(discoveries.discoverFleet(address == null ? "" : address.strip(), connectionOptions)),
                         "application/yaml")
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"discovered.yaml\"")
                 .build();

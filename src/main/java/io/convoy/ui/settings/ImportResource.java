@@ -1,7 +1,7 @@
 package io.convoy.ui.settings;
 
-import io.convoy.api.http.Needs;
-import io.convoy.api.inventory.ImportOrders;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.CallerImports;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.SourceFile;
@@ -9,7 +9,7 @@ import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.store.ImportResult;
 import io.convoy.inventory.store.RemovalPolicy;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class ImportResource {
 
-    private final Pages pages;
-    private final ImportOrders imports;
+    private final PageSupport pages;
+    private final CallerImports imports;
 
-    ImportResource(Pages pages, ImportOrders imports) {
+    ImportResource(PageSupport pages, CallerImports imports) {
         this.pages = pages;
         this.imports = imports;
     }
@@ -57,42 +57,42 @@ class ImportResource {
 
     @POST
     @Consumes(MediaType.MULTIPART_FORM_DATA)
-    @Needs(Permission.INVENTORY_IMPORT)
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Operation(hidden = true)
-    public TemplateInstance preview(
+    public TemplateInstance previewImport(
             @RestForm("file") @Nullable FileUpload file, @RestForm("fleet") @Nullable String fleet) {
         if (file == null || file.size() == 0) {
             throw Refusal.invalidAt("/file", "Choose a file first");
         }
         String name = Optional.ofNullable(file.fileName()).orElse("");
-        SourceFile source = new SourceFile(name, content(file));
-        String owner = fleet == null ? "" : fleet.strip();
+        SourceFile source = new SourceFile(name, readUpload(file));
+        String fleetName = fleet == null ? "" : fleet.strip();
         return new ImportPage(
-                pages.of(Section.SETTINGS, "Import " + name).still(),
+                pages.createView(Section.SETTINGS, "Import " + name).withoutLiveUpdates(),
                 name,
                 Base64.getEncoder().encodeToString(source.content()),
-                owner,
-                imports.preview(sources(source), named(owner), RemovalPolicy.NONE));
+                fleetName,
+                imports.previewImport(toSources(source), optionalFleetName(fleetName), RemovalPolicy.NONE));
     }
 
     @POST
     @Path("/agreed")
-    @Needs(Permission.INVENTORY_IMPORT)
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Operation(hidden = true)
-    public Response run(
+    public Response runImport(
             @FormParam("name") @Nullable String name,
             @FormParam("content") @Nullable String content,
             @FormParam("fleet") @Nullable String fleet) {
-        String file = name == null ? "" : name;
-        ImportResult result = imports.run(
-                sources(new SourceFile(file, decoded(content))), named(fleet == null ? "" : fleet), RemovalPolicy.NONE);
-        return pages.next(
+        String fileName = name == null ? "" : name;
+        ImportResult result = imports.runImport(
+                toSources(new SourceFile(fileName, decodeContent(content))), optionalFleetName(fleet == null ? "" : fleet), RemovalPolicy.NONE);
+        return pages.redirectWithMessage(
                 "/ui/settings#import",
-                "Imported " + file + ": " + result.added().size() + " clusters are new, "
+                "Imported " + fileName + ": " + result.added().size() + " clusters are new, "
                         + result.changed().size() + " have changed");
     }
 
-    private static byte[] decoded(@Nullable String content) {
+    private static byte[] decodeContent(@Nullable String content) {
         try {
             return Base64.getDecoder().decode(content == null ? "" : content);
         } catch (IllegalArgumentException e) {
@@ -100,15 +100,15 @@ class ImportResource {
         }
     }
 
-    private static ImportSources sources(SourceFile file) {
+    private static ImportSources toSources(SourceFile file) {
         return new ImportSources(List.of(file), Optional.empty(), Optional.empty());
     }
 
-    private static Optional<String> named(String fleet) {
+    private static Optional<String> optionalFleetName(String fleet) {
         return Optional.of(fleet).filter(name -> !name.isEmpty());
     }
 
-    private static byte[] content(FileUpload file) {
+    private static byte[] readUpload(FileUpload file) {
         try {
             return Files.readAllBytes(file.uploadedFile());
         } catch (IOException e) {

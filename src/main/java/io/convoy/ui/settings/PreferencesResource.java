@@ -1,9 +1,9 @@
 package io.convoy.ui.settings;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.Pages;
-import io.convoy.ui.page.Preferences;
+import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.DisplayPreferences;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class PreferencesResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
 
-    PreferencesResource(Pages pages) {
+    PreferencesResource(PageSupport pages) {
         this.pages = pages;
     }
 
     @POST
-    @Needs(value = Permission.ME_READ, anywhere = true)
+    @RequiresPermission(value = Permission.ME_READ, anywhere = true)
     @Operation(hidden = true)
-    public Response choose(@FormParam("zone") @Nullable String zone, @FormParam("theme") @Nullable String theme) {
-        Preferences chosen = Preferences.chosen(zone == null ? "" : zone, theme == null ? "" : theme);
-        return Response.fromResponse(pages.next("/ui/settings#preferences", "Times are shown in " + chosen.zone()))
-                .cookie(chosen.cookies())
+    public Response savePreferences(@FormParam("zone") @Nullable String zone, @FormParam("theme") @Nullable String theme) {
+        DisplayPreferences preferences = DisplayPreferences.fromForm(zone == null ? "" : zone, theme == null ? "" : theme);
+        return Response.fromResponse(pages.redirectWithMessage("/ui/settings#preferences", "Times are shown in " + preferences.zone()))
+                .cookie(preferences.toCookies())
                 .build();
     }
 }

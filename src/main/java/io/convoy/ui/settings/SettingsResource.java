@@ -1,7 +1,7 @@
 package io.convoy.ui.settings;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
@@ -11,7 +11,7 @@ import io.convoy.identity.roles.Role;
 import io.convoy.identity.tokens.Token;
 import io.convoy.identity.tokens.TokenService;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class SettingsResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final TokenService tokens;
     private final Subscribers subscribers;
     private final CallerIdentity caller;
 
-    SettingsResource(Pages pages, TokenService tokens, Subscribers subscribers, CallerIdentity caller) {
+    SettingsResource(PageSupport pages, TokenService tokens, Subscribers subscribers, CallerIdentity caller) {
         this.pages = pages;
         this.tokens = tokens;
         this.subscribers = subscribers;
@@ -58,31 +58,31 @@ class SettingsResource {
             PageView page,
             List<String> own,
             List<String> roles,
-            List<TokenRow> tokens,
+            List<TokenTableRow> tokens,
             List<SubscriberReport> subscribers)
             implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.ME_READ, anywhere = true)
+    @RequiresPermission(value = Permission.ME_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page() {
-        PageView page = pages.of(Section.SETTINGS, "Settings");
+    public TemplateInstance showSettings() {
+        PageView page = pages.createView(Section.SETTINGS, "Settings");
         return new SettingsPage(
                 page,
                 caller.grants().words(),
                 Arrays.stream(Role.values()).map(Role::word).toList(),
-                may(Permission.TOKEN_READ)
-                        ? tokens.listAll().stream().map(TokenRow::new).toList()
+                hasFleetPermission(Permission.TOKEN_READ)
+                        ? tokens.listAll().stream().map(TokenTableRow::new).toList()
                         : List.of(),
-                may(Permission.AUDIT_READ) ? subscribers.listReports() : List.of());
+                hasFleetPermission(Permission.AUDIT_READ) ? subscribers.listReports() : List.of());
     }
 
-    private boolean may(Permission permission) {
+    private boolean hasFleetPermission(Permission permission) {
         return caller.grants().allows(permission, FleetLocation.FLEET);
     }
 
     /** One token in the table, without its secret. */
-    record TokenRow(Token token) {
+    record TokenTableRow(Token token) {
 
         public String roles() {
             return String.join(", ", token.grants().words());
@@ -99,16 +99,16 @@ class SettingsResource {
 
     @POST
     @Path("/redelivery")
-    @Needs(Permission.PROGRAM_WRITE)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(hidden = true)
     public Response redeliver(
             @FormParam("receiver") @Nullable String receiver, @FormParam("after") @Nullable String after) {
-        String given = after == null ? "" : after.strip();
-        if (!given.matches("\\d{0,18}")) {
-            throw Refusal.invalidAt("/after", "'" + given + "' is not the number of an audit entry");
+        String afterText = after == null ? "" : after.strip();
+        if (!afterText.matches("\\d{0,18}")) {
+            throw Refusal.invalidAt("/after", "'" + afterText + "' is not the number of an audit entry");
         }
-        Optional<Long> place = given.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(given));
-        SubscriberReport report = subscribers.redeliverEvents(receiver == null ? "" : receiver, place, caller.actor());
-        return pages.next("/ui/settings#subscribers", report.receiver() + " receives the events again now");
+        Optional<Long> afterSequence = afterText.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(afterText));
+        SubscriberReport report = subscribers.redeliverEvents(receiver == null ? "" : receiver, afterSequence, caller.actor());
+        return pages.redirectWithMessage("/ui/settings#subscribers", report.receiver() + " receives the events again now");
     }
 }

@@ -1,14 +1,14 @@
 package io.convoy.ui.settings;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.identity.TokenOrder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.tokens.Token;
 import io.convoy.identity.tokens.TokenService;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class TokensResource {
 
-    private final Pages pages;
+    private final PageSupport pages;
     private final TokenService tokens;
     private final CallerIdentity caller;
 
-    TokensResource(Pages pages, TokenService tokens, CallerIdentity caller) {
+    TokensResource(PageSupport pages, TokenService tokens, CallerIdentity caller) {
         this.pages = pages;
         this.tokens = tokens;
         this.caller = caller;
@@ -49,20 +49,20 @@ class TokensResource {
     record SecretPage(PageView page, String name, String secret) implements TemplateInstance {}
 
     @POST
-    @Needs(Permission.TOKEN_MANAGE)
+    @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(hidden = true)
-    public TemplateInstance create(
+    public TemplateInstance createToken(
             @FormParam("name") @Nullable String name,
             @FormParam("role") @Nullable String role,
             @FormParam("scope") @Nullable String scope,
             @FormParam("expires") @Nullable String expires) {
-        String part = scope == null || scope.isBlank() ? "" : "@" + scope.strip();
-        TokenOrder order = new TokenOrder(name, List.of(role + part), expiry(expires));
-        return secret(tokens.create(order.checked(), caller.actor()));
+        String scopeSuffix = scope == null || scope.isBlank() ? "" : "@" + scope.strip();
+        TokenOrder request = new TokenOrder(name, List.of(role + scopeSuffix), parseExpiry(expires));
+        return secretPage(tokens.create(request.toValidatedToken(), caller.actor()));
     }
 
     /** Returns the end of the given day in UTC, or null if no day is given. */
-    private static @Nullable Instant expiry(@Nullable String day) {
+    private static @Nullable Instant parseExpiry(@Nullable String day) {
         try {
             return day == null || day.isBlank()
                     ? null
@@ -77,24 +77,24 @@ class TokensResource {
 
     @POST
     @Path("/{id}/rotation")
-    @Needs(Permission.TOKEN_MANAGE)
+    @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(hidden = true)
-    public TemplateInstance rotate(@PathParam("id") String id) {
-        return secret(tokens.rotate(id, caller.actor()));
+    public TemplateInstance rotateToken(@PathParam("id") String id) {
+        return secretPage(tokens.rotate(id, caller.actor()));
     }
 
     @POST
     @Path("/{id}/revocation")
-    @Needs(Permission.TOKEN_MANAGE)
+    @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(hidden = true)
-    public Response revoke(@PathParam("id") String id) {
+    public Response revokeToken(@PathParam("id") String id) {
         tokens.revoke(id, caller.actor());
-        return pages.next("/ui/settings#tokens", "Token " + id + " is revoked");
+        return pages.redirectWithMessage("/ui/settings#tokens", "Token " + id + " is revoked");
     }
 
-    private SecretPage secret(Token.Issued issued) {
+    private SecretPage secretPage(Token.Issued issued) {
         return new SecretPage(
-                pages.of(Section.SETTINGS, "A new token").still(),
+                pages.createView(Section.SETTINGS, "A new token").withoutLiveUpdates(),
                 issued.token().name(),
                 issued.text().reveal());
     }

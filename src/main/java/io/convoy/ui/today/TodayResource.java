@@ -1,12 +1,12 @@
 package io.convoy.ui.today;
 
-import io.convoy.api.http.Needs;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.program.AgendaBody;
-import io.convoy.api.program.SeenAgenda;
-import io.convoy.api.program.SeenTimeline;
+import io.convoy.api.program.VisibleActionItems;
+import io.convoy.api.program.VisibleTimeline;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
-import io.convoy.ui.page.Pages;
+import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import io.convoy.wave.timeline.TrendStore;
@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 class TodayResource {
 
-    private final Pages pages;
-    private final SeenAgenda agenda;
-    private final SeenTimeline timelines;
-    private final TrendStore trends;
+    private final PageSupport pages;
+    private final VisibleActionItems actionItems;
+    private final VisibleTimeline timelines;
+    private final TrendStore trendStore;
 
-    TodayResource(Pages pages, SeenAgenda agenda, SeenTimeline timelines, TrendStore trends) {
+    TodayResource(PageSupport pages, VisibleActionItems actionItems, VisibleTimeline timelines, TrendStore trendStore) {
         this.pages = pages;
-        this.agenda = agenda;
+        this.actionItems = actionItems;
         this.timelines = timelines;
-        this.trends = trends;
+        this.trendStore = trendStore;
     }
 
     /**
@@ -55,23 +55,23 @@ class TodayResource {
             Standings standings,
             @Nullable Instant end,
             @Nullable Instant latest,
-            @Nullable Drift drift,
-            List<MatterRow> matters)
+            @Nullable ForecastShift drift,
+            List<ActionItemRow> matters)
             implements TemplateInstance {}
 
     @GET
-    @Needs(value = Permission.FLEET_READ, anywhere = true)
+    @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance page() {
-        PageView page = pages.of(Section.TODAY, "What needs attention now");
-        AgendaBody present = agenda.present();
-        Outcome end = present.standings().remaining() > 0 ? timelines.end() : Outcome.UNKNOWN;
+    public TemplateInstance showToday() {
+        PageView page = pages.createView(Section.TODAY, "What needs attention now");
+        AgendaBody currentItems = actionItems.loadAgenda();
+        Outcome end = currentItems.standings().remaining() > 0 ? timelines.forecastEnd() : Outcome.UNKNOWN;
         return new TodayPage(
                 page,
-                present.standings(),
+                currentItems.standings(),
                 end.likely().orElse(null),
                 end.latest().orElse(null),
-                end.likely().flatMap(likely -> Drift.of(likely, trends.listEndSamples())).orElse(null),
-                present.items().stream().map(MatterRow::new).toList());
+                end.likely().flatMap(likely -> ForecastShift.of(likely, trendStore.listEndSamples())).orElse(null),
+                currentItems.items().stream().map(ActionItemRow::new).toList());
     }
 }

@@ -55,7 +55,7 @@ public class ApprovedPlans {
 
     /** Returns which part of the plan no operator is authorised to handle, or empty if all parts are covered. */
     public Optional<String> findMissingOperators(ClusterName cluster) {
-        return operatorCoverage.of(cluster);
+        return operatorCoverage.findMissingOperators(cluster);
     }
 
     /** The clusters that have a plan, and their active approvals, at one point in time. */

@@ -10,5 +10,5 @@ public interface OperatorCoverageCheck {
      * Returns which part of the cluster's plan no operator can handle and how to fix that, or empty if all parts are
      * covered.
      */
-    Optional<String> of(ClusterName cluster);
+    Optional<String> findMissingOperators(ClusterName cluster);
 }

@@ -14,7 +14,7 @@ class BodyLimitTest {
     void aReasonOfTwentyMegabytesIsNotRead() {
         assertThat(status(HOLD, "20000000", null)).contains(413);
         assertThat(status(HOLD, "99999999999999999999", null)).contains(413);
-        assertThat(status(HOLD, String.valueOf(BodyLimit.MOST_BYTES), null)).isEmpty();
+        assertThat(status(HOLD, String.valueOf(BodyLimit.MAX_BYTES), null)).isEmpty();
         assertThat(status(HOLD, null, null)).isEmpty();
     }
 
@@ -39,6 +39,6 @@ class BodyLimitTest {
     }
 
     private static Optional<Integer> status(String path, @Nullable String length, @Nullable String encoding) {
-        return BodyLimit.objection(path, length, encoding).map(RequestGate.Objection::status);
+        return BodyLimit.findRejection(path, length, encoding).map(RequestGate.EarlyRejection::status);
     }
 }

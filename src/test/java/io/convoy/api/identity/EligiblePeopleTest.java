@@ -25,35 +25,35 @@ class EligiblePeopleTest {
 
     @Test
     void aStepThatNobodyMayAnswerIsNamed() {
-        EligiblePeople people = people(false, "ann viewer", "bob operator@tenant:other");
+        EligibleOperators people = people(false, "ann viewer", "bob operator@tenant:other");
 
-        assertThat(people.objectionToRun(plan(new GeneralStep.Gate("Go on?")), ANN))
+        assertThat(people.findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
                 .hasValueSatisfying(said -> assertThat(said)
                         .contains("Nobody can answer its step 010-ask (Ask)", "gate.answer", "--role operator"));
-        assertThat(people(false, "bob operator@tenant:acme").objectionToRun(plan(new GeneralStep.Gate("Go on?")), ANN))
+        assertThat(people(false, "bob operator@tenant:acme").findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
                 .isEmpty();
     }
 
     @Test
     void whereDecisionsTakeTwoAPointOfNoReturnWantsSomebodyElse() {
-        assertThat(people(true, "ann operator", "ann/5f0c1b22d9 administrator").objectionToRun(plan(RETURN), ANN))
+        assertThat(people(true, "ann operator", "ann/5f0c1b22d9 administrator").findMissingGateOperator(plan(RETURN), ANN))
                 .hasValueSatisfying(said -> assertThat(said).contains("a second person besides ann"));
-        assertThat(people(true, "ann operator", "bob operator").objectionToRun(plan(RETURN), ANN))
+        assertThat(people(true, "ann operator", "bob operator").findMissingGateOperator(plan(RETURN), ANN))
                 .isEmpty();
-        assertThat(people(false, "ann operator").objectionToRun(plan(RETURN), ANN))
+        assertThat(people(false, "ann operator").findMissingGateOperator(plan(RETURN), ANN))
                 .isEmpty();
     }
 
     @Test
     void soDoesAnApproval() {
-        assertThat(people(true, "ann reviewer").objectionToApproval(ANN)).isPresent();
-        assertThat(people(true, "bob reviewer").objectionToApproval(ANN)).isEmpty();
-        assertThat(people(false, "ann reviewer").objectionToApproval(ANN)).isEmpty();
-        assertThat(people(false, "ann operator").objectionToApproval(ANN)).isPresent();
+        assertThat(people(true, "ann reviewer").findMissingApprover(ANN)).isPresent();
+        assertThat(people(true, "bob reviewer").findMissingApprover(ANN)).isEmpty();
+        assertThat(people(false, "ann reviewer").findMissingApprover(ANN)).isEmpty();
+        assertThat(people(false, "ann operator").findMissingApprover(ANN)).isPresent();
     }
 
-    private static EligiblePeople people(boolean takesTwo, String... holders) {
-        return new EligiblePeople(
+    private static EligibleOperators people(boolean takesTwo, String... holders) {
+        return new EligibleOperators(
                 Stream.of(holders)
                         .map(holder -> holder.split(" ", -1))
                         .map(words -> new TokenHolder(new Actor(words[0]), Grants.parse(List.of(words[1]))))

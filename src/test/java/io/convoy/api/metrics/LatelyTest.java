@@ -11,20 +11,20 @@ class LatelyTest {
 
     @Test
     void allFiguresOfOneReadingAskOnce() {
-        Lately<Integer> lately = new Lately<>(asked::incrementAndGet);
+        CachedReading<Integer> lately = new CachedReading<>(asked::incrementAndGet);
 
-        assertThat(lately.figure(number -> number)).isEqualTo(1);
-        assertThat(lately.figure(number -> number * 2)).isEqualTo(2);
+        assertThat(lately.extractMetric(number -> number)).isEqualTo(1);
+        assertThat(lately.extractMetric(number -> number * 2)).isEqualTo(2);
     }
 
     @Test
     void whatCannotBeAskedIsWaitedForOnceAndKeepsNobodyFromOtherFigures() {
-        Lately<Integer> lately = new Lately<>(() -> {
+        CachedReading<Integer> lately = new CachedReading<>(() -> {
             throw new IllegalStateException("The database is away, for the " + asked.incrementAndGet() + ". time");
         });
 
-        assertThat(lately.figure(number -> number)).isNaN();
-        assertThat(lately.figure(number -> number * 2)).isNaN();
+        assertThat(lately.extractMetric(number -> number)).isNaN();
+        assertThat(lately.extractMetric(number -> number * 2)).isNaN();
         assertThat(asked).hasValue(1);
     }
 }

@@ -17,13 +17,13 @@ class DiscretionTest {
     void whoeverMaySeeAClusterIsToldWhatIsWrongWithIt(String kind) {
         Explanation why = explanation(kind);
 
-        assertThat(Discretion.discreet(why, UnaryOperator.identity())).isEqualTo(why);
+        assertThat(TenantRedactor.redactExplanation(why, UnaryOperator.identity())).isEqualTo(why);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"HELD", "AT_LIMIT", "AFTER", "WAITS"})
     void whatTellsOfOthersIsKeptFromThem(String kind) {
-        assertThat(Discretion.discreet(explanation(kind), UnaryOperator.identity())
+        assertThat(TenantRedactor.redactExplanation(explanation(kind), UnaryOperator.identity())
                         .reason())
                 .doesNotContain("secret");
     }

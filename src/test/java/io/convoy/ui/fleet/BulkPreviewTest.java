@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class BulkPreviewTest {
 
-    private static final Verdict STARTS_LATER = Verdict.will("It does not start");
-    private static final Verdict MOVED = Verdict.not("It has moved already");
+    private static final Verdict STARTS_LATER = Verdict.allowed("It does not start");
+    private static final Verdict MOVED = Verdict.excluded("It has moved already");
 
     private static BulkPreview preview(Map<String, Verdict> verdicts) {
         Map<ClusterName, Verdict> named = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ class BulkPreviewTest {
         BulkPreview seen = preview(Map.of("orders", STARTS_LATER, "clicks", MOVED, "views", STARTS_LATER));
 
         assertThat(seen.title()).isEqualTo("Hold 2 clusters");
-        assertThat(seen.changesSince(seen.seen())).isEmpty();
+        assertThat(seen.listChangesSince(seen.seen())).isEmpty();
     }
 
     @Test
@@ -31,7 +31,7 @@ class BulkPreviewTest {
         BulkPreview seen = preview(Map.of("orders", STARTS_LATER, "clicks", STARTS_LATER));
         BulkPreview now = preview(Map.of("orders", MOVED, "views", STARTS_LATER));
 
-        assertThat(now.changesSince(seen.seen()))
+        assertThat(now.listChangesSince(seen.seen()))
                 .containsExactlyInAnyOrder(
                         "orders: It has moved already",
                         "views was not chosen then. It does not start",
@@ -40,8 +40,8 @@ class BulkPreviewTest {
 
     @Test
     void aFormThatHasSeenNothingAgreesToNothing() {
-        assertThat(preview(Map.of("orders", STARTS_LATER)).changesSince("")).hasSize(1);
-        assertThat(preview(Map.of("orders", STARTS_LATER)).changesSince(";:,;x:orders"))
+        assertThat(preview(Map.of("orders", STARTS_LATER)).listChangesSince("")).hasSize(1);
+        assertThat(preview(Map.of("orders", STARTS_LATER)).listChangesSince(";:,;x:orders"))
                 .isNotEmpty();
     }
 }

@@ -1,0 +1,37 @@
+package io.convoy.api.audit;
+
+import io.convoy.audit.AuditEntry;
+import io.convoy.audit.AuditLog;
+import io.convoy.history.rules.HistoryCheck;
+import io.convoy.history.rules.HistoryReport;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/** Feeds the whole audit log, page by page, to the checker that looks for violations of the program's rules. */
+@ApplicationScoped
+class AuditHistoryVerifier {
+
+    private final AuditLog auditLog;
+    private final Clock clock;
+
+    AuditHistoryVerifier(AuditLog auditLog, Clock clock) {
+        this.auditLog = auditLog;
+        this.clock = clock;
+    }
+
+    HistoryReport verifyHistory() {
+        HistoryCheck check = new HistoryCheck();
+        List<AuditEntry> page = readPage(0);
+        while (!page.isEmpty()) {
+            page.forEach(check::add);
+            page = readPage(page.get(page.size() - 1).sequence());
+        }
+        return check.createReport(clock.instant());
+    }
+
+    private List<AuditEntry> readPage(long afterSequence) {
+        return auditLog.listEntries(afterSequence, AuditLog.MAX_PAGE_SIZE, Optional.empty());
+    }
+}

@@ -1,0 +1,46 @@
+package io.convoy.api.audit;
+
+import io.convoy.audit.UnreadableRowRegistry;
+import io.convoy.audit.Unreadable;
+import io.convoy.identity.tokens.TokenHolders;
+import jakarta.inject.Singleton;
+import java.util.List;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
+import org.eclipse.microprofile.health.Readiness;
+
+/**
+ * Reports unreadable database rows in the readiness check. If the server requires tokens, only their number is shown;
+ * otherwise each row is named. Unreadable rows leave the check up, because all other work continues.
+ */
+@Readiness
+@Singleton
+class UnreadableRowsHealthCheck implements HealthCheck {
+
+    private final UnreadableRowRegistry unreadableRows;
+    private final TokenHolders tokenHolders;
+
+    UnreadableRowsHealthCheck(UnreadableRowRegistry unreadableRows, TokenHolders tokenHolders) {
+        this.unreadableRows = unreadableRows;
+        this.tokenHolders = tokenHolders;
+    }
+
+    @Override
+    public HealthCheckResponse call() {
+        HealthCheckResponseBuilder response =
+                HealthCheckResponse.named("Set aside").up();
+        try {
+            List<Unreadable> rows = unreadableRows.listUnreadableRows();
+            if (tokenHolders.isTokenRequired()) {
+                response.withData("count", rows.size());
+            } else {
+                rows.forEach(row -> response.withData(row.kind() + " " + row.name(), row.reason()));
+            }
+        } catch (RuntimeException e) {
+            // The failure is not logged here, because other components report an unavailable database.
+            return HealthCheckResponse.named("Set aside").down().build();
+        }
+        return response.build();
+    }
+}

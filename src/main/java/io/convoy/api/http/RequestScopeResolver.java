@@ -1,0 +1,74 @@
+package io.convoy.api.http;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.identity.roles.Grants;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.program.decide.HoldScope;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Optional;
+
+/**
+ * Resolves the authorization scopes of the cluster, run, wave or hold that a request's path names. A cluster or run
+ * that the caller may not see is rejected as if it did not exist.
+ */
+@ApplicationScoped
+class RequestScopeResolver {
+
+    private static final String WAVE_PREFIX = "wave:";
+    private static final String CLUSTER_PREFIX = "cluster:";
+
+    private final ClusterScopeResolver clusterScopes;
+    private final RunService runs;
+
+    RequestScopeResolver(ClusterScopeResolver clusterScopes, RunService runs) {
+        this.clusterScopes = clusterScopes;
+        this.runs = runs;
+    }
+
+    FleetLocation resolveScopes(UriInfo uri, Grants grants) {
+        MultivaluedMap<String, String> pathParameters = uri.getPathParameters();
+        String collection = uri.getPath().replaceFirst("^/(api/v1|ui)/", "").replaceFirst("/.*", "");
+        if (pathParameters.isEmpty()) {
+            return FleetLocation.FLEET;
+        }
+        return switch (collection) {
+            case "clusters" -> resolveClusterScopes(pathParameters.getFirst("name"), grants);
+            case "runs" -> resolveRunScopes(RunId.parse(pathParameters.getFirst("id")), grants);
+            case "waves" -> FleetLocation.inScope(WAVE_PREFIX + pathParameters.getFirst("name"));
+            case "holds" -> resolveHoldScopes(HoldScope.parse(pathParameters.getFirst("scope")).value(), grants);
+            default -> FleetLocation.FLEET;
+        };
+    }
+
+    private FleetLocation resolveClusterScopes(String text, Grants grants) {
+        Optional<ClusterName> name =
+                Optional.of(text).filter(ClusterName::isValid).map(ClusterName::new);
+        FleetLocation scopes = name.flatMap(clusterScopes::findScopes).orElse(FleetLocation.FLEET);
+        if (!grants.canSee(scopes)) {
+            throw InventoryStore.clusterNotFound(text);
+        }
+        return scopes;
+    }
+
+    private FleetLocation resolveRunScopes(RunId id, Grants grants) {
+        FleetLocation scopes = runs.find(id).map(Run::cluster).flatMap(clusterScopes::findScopes).orElse(FleetLocation.FLEET);
+        if (!grants.canSee(scopes)) {
+            throw Refusal.notFound("There is no run " + id);
+        }
+        return scopes;
+    }
+
+    private FleetLocation resolveHoldScopes(String scope, Grants grants) {
+        if (scope.startsWith(CLUSTER_PREFIX)) {
+            return resolveClusterScopes(scope.substring(CLUSTER_PREFIX.length()), grants);
+        }
+        return scope.startsWith(WAVE_PREFIX) ? FleetLocation.inScope(scope) : FleetLocation.FLEET;
+    }
+}

@@ -1,0 +1,69 @@
+package io.convoy.api.identity;
+
+import io.convoy.base.Actor;
+import io.convoy.identity.roles.Permission;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.tokens.TokenHolder;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.PlannedStep;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks whether token holders exist who can make the decisions that a cluster's migration needs.
+ *
+ * @param holders all holders of a valid token
+ * @param clusterScopes the tenant, environment and wave of the cluster
+ * @param requiresTwoPeople whether the four-eyes rule applies to the cluster
+ */
+record EligibleOperators(List<TokenHolder> holders, FleetLocation clusterScopes, boolean requiresTwoPeople) {
+
+    /** Returns a message if no token holder can approve a plan by this author, or empty if one can. */
+    Optional<String> findMissingApprover(Actor planAuthor) {
+        return findMissingOperator(
+                "approve its plan",
+                Permission.PLAN_APPROVE,
+                "reviewer",
+                Optional.of(planAuthor).filter(actor -> requiresTwoPeople));
+    }
+
+    /**
+     * Returns a message for the first step of the plan that no token holder can answer, or empty if all steps can be
+     * answered.
+     */
+    Optional<String> findMissingGateOperator(ChangePlan plan, Actor approver) {
+        return plan.steps().stream()
+                .filter(step -> step.apply().waitsForOperator())
+                .flatMap(step -> findMissingOperator(
+                        "answer its step " + step.id() + " (" + step.title() + ")",
+                        Permission.GATE_ANSWER,
+                        "operator",
+                        Optional.of(approver).filter(actor -> requiresTwoPeople && isPointOfNoReturn(step)))
+                        .stream())
+                .findFirst();
+    }
+
+    private static boolean isPointOfNoReturn(PlannedStep step) {
+        return step.apply() instanceof GeneralStep.PointOfNoReturn;
+    }
+
+    /**
+     * Returns a message if no token holder has the permission for an action.
+     *
+     * @param excludedActor the person who made the first decision and may not make the second
+     */
+    private Optional<String> findMissingOperator(String action, Permission permission, String role, Optional<Actor> excludedActor) {
+        boolean hasEligibleHolder = holders.stream()
+                .filter(holder -> holder.grants().allows(permission, clusterScopes))
+                .map(holder -> holder.actor().person())
+                .anyMatch(person ->
+                        excludedActor.filter(actor -> actor.person().equals(person)).isEmpty());
+        return hasEligibleHolder
+                ? Optional.empty()
+                : Optional.of("Nobody can " + action + ": "
+                        + excludedActor.map(actor -> "that takes a second person besides " + actor.person())
+                                .orElse("no token allows " + permission + " here")
+                        + ". Create one: ./convoy token create NAME --role " + role);
+    }
+}

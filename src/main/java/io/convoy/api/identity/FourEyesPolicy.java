@@ -1,0 +1,120 @@
+package io.convoy.api.identity;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.MissingPermissionException;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.StepId;
+import io.convoy.execution.run.Run;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Environment;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.review.Approval;
+import io.convoy.plan.review.PlanRevision;
+import io.convoy.plan.review.PlanService;
+import io.convoy.wave.admission.WaveService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Enforces the four-eyes rule in the configured environments. The author of a plan may not approve it. Its approver may
+ * not start the cluster, confirm the point of no return, or override a step.
+ */
+@ApplicationScoped
+public class FourEyesPolicy {
+
+    private final Set<Environment> environments;
+    private final InventoryStore inventory;
+    private final PlanService plans;
+    private final WaveService waves;
+    private final CallerIdentity caller;
+
+    FourEyesPolicy(FourEyesConfig config, InventoryStore inventory, PlanService plans, WaveService waves, CallerIdentity caller) {
+        this.environments = config.environments().orElse(Set.of()).stream()
+                .map(Environment::parse)
+                .collect(Collectors.toUnmodifiableSet());
+        this.inventory = inventory;
+        this.plans = plans;
+        this.waves = waves;
+        this.caller = caller;
+    }
+
+    /** Rejects the approval if the caller created the plan or started the cluster's wave. */
+    public void checkApproval(PlanRevision plan) {
+        if (!requiresTwoPeople(plan.cluster())) {
+            return;
+        }
+        rejectIfSamePerson(Permission.PLAN_APPROVE, plan.createdBy(), "You created this plan: someone else must approve it");
+        waves.findWaveStarter(plan.cluster())
+                .ifPresent(starter -> rejectIfSamePerson(
+                        Permission.PLAN_APPROVE,
+                        starter,
+                        "You started the wave of " + plan.cluster() + ": someone else must approve its plan"));
+    }
+
+    /** Rejects the start if the caller approved the plan of one of these clusters. */
+    public void checkStart(Supplier<List<ClusterName>> clusters) {
+        if (environments.isEmpty()) {
+            return;
+        }
+        Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
+        for (ClusterName cluster : clusters.get()) {
+            Optional.ofNullable(approvals.get(cluster))
+                    .filter(approval -> requiresTwoPeople(cluster))
+                    .ifPresent(approval -> rejectIfSamePerson(
+                            Permission.MOVE_START,
+                            approval.by(),
+                            "You approved the plan of " + cluster + ": someone else must start it"));
+        }
+    }
+
+    /** Rejects the answer if the step is the point of no return and the caller approved the run's plan. */
+    public void checkAnswer(Run run, StepId step) {
+        if (requiresTwoPeople(run.cluster()) && isPointOfNoReturn(run, step)) {
+            rejectIfApprover(run, Permission.GATE_ANSWER, "confirm its point of no return");
+        }
+    }
+
+    /** Rejects overriding a step, waiving a check or abandoning the run if the caller approved the run's plan. */
+    public void checkOverride(Run run) {
+        if (requiresTwoPeople(run.cluster())) {
+            rejectIfApprover(run, Permission.MOVE_OVERRIDE, "override, waive or abandon");
+        }
+    }
+
+    private void rejectIfApprover(Run run, Permission permission, String action) {
+        plans.listApprovals(run.cluster()).stream()
+                .filter(approval -> approval.revision() == run.planRevision())
+                .findFirst()
+                .ifPresent(approval ->
+                        rejectIfSamePerson(permission, approval.by(), "You approved this plan: someone else must " + action));
+    }
+
+    private boolean isPointOfNoReturn(Run run, StepId step) {
+        return plans.requireRevision(run.cluster(), run.planRevision()).plan().steps().stream()
+                .anyMatch(
+                        planned -> planned.id().equals(step) && planned.apply() instanceof GeneralStep.PointOfNoReturn);
+    }
+
+    boolean requiresTwoPeople(ClusterName cluster) {
+        return !environments.isEmpty()
+                && inventory
+                        .find(cluster)
+                        .map(Cluster::environment)
+                        .filter(environments::contains)
+                        .isPresent();
+    }
+
+    private void rejectIfSamePerson(Permission permission, Actor earlierActor, String detail) {
+        if (earlierActor.person().equals(caller.actor().person())) {
+            throw new MissingPermissionException(permission, detail);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.convoy.api.identity;
+
+import io.convoy.api.http.ClusterScopeResolver;
+import io.convoy.base.ClusterName;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.tokens.TokenHolders;
+import io.convoy.plan.review.Approval;
+import io.convoy.plan.review.PlanService;
+import io.convoy.wave.admission.OperatorCoverageCheck;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+
+/**
+ * Reports, before a cluster starts, an approval or a step that no token holder is able to answer. If the server
+ * requires no tokens, every caller can answer everything.
+ */
+@ApplicationScoped
+class TokenHolderCoverageCheck implements OperatorCoverageCheck {
+
+    private final TokenHolders tokenHolders;
+    private final ClusterScopeResolver scopeResolver;
+    private final FourEyesPolicy fourEyes;
+    private final PlanService plans;
+
+    TokenHolderCoverageCheck(TokenHolders tokenHolders, ClusterScopeResolver scopeResolver, FourEyesPolicy fourEyes, PlanService plans) {
+        this.tokenHolders = tokenHolders;
+        this.scopeResolver = scopeResolver;
+        this.fourEyes = fourEyes;
+        this.plans = plans;
+    }
+
+    @Override
+    public Optional<String> findMissingOperators(ClusterName cluster) {
+        return tokenHolders.isTokenRequired() ? findMissingTokenHolder(cluster) : Optional.empty();
+    }
+
+    private Optional<String> findMissingTokenHolder(ClusterName cluster) {
+        EligibleOperators operators =
+                new EligibleOperators(tokenHolders.listHolders(), scopeResolver.findScopes(cluster).orElse(FleetLocation.FLEET), fourEyes.requiresTwoPeople(cluster));
+        Optional<Approval> approval = plans.findActiveApproval(cluster);
+        return approval.isPresent()
+                ? operators.findMissingGateOperator(
+                        plans.requireRevision(cluster, approval.get().revision()).plan(),
+                        approval.get().by())
+                : plans.findLatest(cluster).flatMap(plan -> operators.findMissingApprover(plan.createdBy()));
+    }
+}

@@ -1,0 +1,52 @@
+package io.convoy.api.inventory;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.base.ClusterName;
+import io.convoy.identity.roles.Permission;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.discovery.ImportCredentialsCheck;
+import io.convoy.inventory.store.ImportResult;
+import io.convoy.inventory.store.InventoryImporter;
+import io.convoy.inventory.store.RemovalPolicy;
+import io.convoy.plan.review.PlanService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.Set;
+
+/** Runs inventory imports on behalf of the caller, for the API and the console. */
+@ApplicationScoped
+public class CallerImports {
+
+    private final InventoryImporter imports;
+    private final ImportCredentialsCheck logins;
+    private final PlanService plans;
+    private final CallerIdentity caller;
+
+    CallerImports(InventoryImporter imports, ImportCredentialsCheck logins, PlanService plans, CallerIdentity caller) {
+        this.imports = imports;
+        this.logins = logins;
+        this.plans = plans;
+        this.caller = caller;
+    }
+
+    public ImportResult previewImport(ImportSources sources, Optional<String> fleet, RemovalPolicy removal) {
+        checkLogins(sources, fleet);
+        return imports.previewImport(sources, fleet, removal);
+    }
+
+    public ImportResult runImport(ImportSources sources, Optional<String> fleet, RemovalPolicy removal) {
+        checkLogins(sources, fleet);
+        return imports.importFleet(caller.actor(), sources, fleet, removal);
+    }
+
+    private void checkLogins(ImportSources sources, Optional<String> fleet) {
+        if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
+            Set<ClusterName> plannedClusters = plans.findPlannedClusters();
+            logins.requireAllowedDestinations(
+                    imports.readFleet(sources, fleet),
+                    cluster -> plannedClusters.contains(cluster)
+                            && !plans.listApprovals(cluster).isEmpty());
+        }
+    }
+}

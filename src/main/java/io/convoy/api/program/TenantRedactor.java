@@ -1,0 +1,124 @@
+package io.convoy.api.program;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.wave.admission.WaveReports.ClusterReport;
+import io.convoy.wave.admission.WaveReports.Waits;
+import io.convoy.wave.admission.WaveReports.WaveReport;
+import io.convoy.wave.people.Explanation;
+import io.convoy.wave.timeline.Timeline;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Removes the names and counts of clusters that the caller may not see from responses, including from the reasons why
+ * other clusters wait.
+ */
+final class TenantRedactor {
+
+    /**
+     * The kinds of withhold reason that mention only the cluster itself, its wave and its plan, and so need no
+     * redaction.
+     */
+    private static final Set<String> CLUSTER_LOCAL_REASONS = Set.of(
+            "WAVE_STANDS",
+            "JOINED_LATER",
+            "WAVE_BEGINS",
+            "CLOSED",
+            "UNREADY",
+            "BLOCKED",
+            "STALE",
+            "NOBODY",
+            "OVER_LIMIT",
+            "PAUSED",
+            "NEEDS_ATTENTION",
+            "ASKS");
+
+    private TenantRedactor() {}
+
+    /** Returns the wave with only the clusters that the caller may see, and with their wait reasons redacted. */
+    static WaveReport redactWaveReport(WaveReport wave, CallerPermissions permissions) {
+        return new WaveReport(
+                wave.name(),
+                wave.state(),
+                wave.clusters().stream()
+                        .filter(report -> permissions.canSeeCluster(report.cluster()))
+                        .map(report -> new ClusterReport(
+                                report.cluster(),
+                                report.progress(),
+                                report.waitsFor().map(TenantRedactor::redactWaitReason)))
+                        .toList());
+    }
+
+    /**
+     * Returns the caller's part of the timeline. A caller who may not see the whole fleet gets no forecast of the
+     * program or its waves, and only the windows and freezes that apply to all clusters.
+     */
+    static Timeline redactTimeline(Timeline timeline, CallerPermissions permissions) {
+        if (permissions.canSeeAllClusters()) {
+            return timeline;
+        }
+        return new Timeline(
+                timeline.now(),
+                timeline.forecastAt(),
+                Timeline.Outcome.UNKNOWN,
+                timeline.waves().stream()
+                        .map(wave -> redactTimelineWave(wave, permissions))
+                        .filter(wave -> !wave.clusters().isEmpty() || permissions.canSeeWave(wave.name()))
+                        .toList(),
+                keepFleetWideLanes(timeline.windows()),
+                keepFleetWideLanes(timeline.freezes()),
+                timeline.holds().stream()
+                        .filter(hold -> HoldsResource.isVisible(hold.scope(), permissions))
+                        .toList());
+    }
+
+    private static List<Timeline.Lane> keepFleetWideLanes(List<Timeline.Lane> lanes) {
+        return lanes.stream().filter(lane -> lane.select().isEmpty()).toList();
+    }
+
+    private static Timeline.Wave redactTimelineWave(Timeline.Wave wave, CallerPermissions permissions) {
+        List<Timeline.Bar> visibleBars = wave.clusters().stream()
+                .filter(bar -> permissions.canSeeCluster(bar.cluster()))
+                .map(bar -> new Timeline.Bar(
+                        bar.cluster(),
+                        bar.progress(),
+                        bar.start(),
+                        bar.end(),
+                        bar.cutover(),
+                        bar.noReturn(),
+                        false,
+                        bar.held(),
+                        bar.waitsFor().map(TenantRedactor::redactWaitReason)))
+                .toList();
+        return new Timeline.Wave(wave.name(), wave.state(), Timeline.Outcome.UNKNOWN, visibleBars);
+    }
+
+    private static Waits redactWaitReason(Waits waitReason) {
+        return CLUSTER_LOCAL_REASONS.contains(waitReason.kind())
+                ? waitReason
+                : new Waits(waitReason.kind(), CallerPermissions.REDACTED_REASON, waitReason.expectedRelease());
+    }
+
+    /** Returns the hold without its reason and without the number of other clusters that it affects. */
+    static HoldView redactHold(HoldView hold) {
+        return new HoldView(hold.scope(), 1, CallerPermissions.REDACTED_REASON, hold.until(), hold.setBy(), hold.setAt());
+    }
+
+    /**
+     * Returns the explanation with its reason redacted if that may mention other clusters.
+     *
+     * @param reasonRedactor redacts the run's own reason, which may still quote a hold that has since been removed
+     */
+    static Explanation redactExplanation(Explanation explanation, UnaryOperator<String> reasonRedactor) {
+        boolean isClusterLocal = explanation.keptBy().filter(kind -> !CLUSTER_LOCAL_REASONS.contains(kind)).isEmpty();
+        return new Explanation(
+                explanation.cluster(),
+                explanation.moving(),
+                isClusterLocal ? reasonRedactor.apply(explanation.reason()) : CallerPermissions.REDACTED_REASON,
+                explanation.keptBy(),
+                explanation.expectedRelease(),
+                explanation.expectedStart(),
+                explanation.instructions());
+    }
+}

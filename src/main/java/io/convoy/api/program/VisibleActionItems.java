@@ -1,0 +1,38 @@
+package io.convoy.api.program;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.wave.today.ActionItem;
+import io.convoy.wave.today.ActionItemService;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Lists the action items that the caller may see, for the API and the console. */
+@ApplicationScoped
+public class VisibleActionItems {
+
+    private final ActionItemService today;
+    private final CallerPermissions permissions;
+
+    VisibleActionItems(ActionItemService today, CallerPermissions permissions) {
+        this.today = today;
+        this.permissions = permissions;
+    }
+
+    public AgendaBody loadAgenda() {
+        ActionItemService.ActionItemList agenda = today.listActionItems(permissions::canSeeCluster);
+        return new AgendaBody(
+                agenda.clusterCounts(),
+                agenda.items().stream()
+                        .filter(this::isVisible)
+                        .map(AgendaBody.Item::of)
+                        .toList());
+    }
+
+    /**
+     * Returns whether the caller may see an item. An item that does not belong to a run requires access to the whole
+     * fleet.
+     */
+    private boolean isVisible(ActionItem actionItem) {
+        return permissions.canSeeAllClusters()
+                || (actionItem.run().isPresent() && actionItem.clusters().stream().allMatch(permissions::canSeeCluster));
+    }
+}

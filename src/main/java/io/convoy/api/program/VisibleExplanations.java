@@ -1,0 +1,32 @@
+package io.convoy.api.program;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.wave.people.Explanation;
+import io.convoy.wave.people.ClusterExplainer;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/**
+ * Explains why a cluster is or is not being migrated, without details that the caller may not see. The API and the
+ * console share it.
+ */
+@ApplicationScoped
+public class VisibleExplanations {
+
+    private final ClusterExplainer explanations;
+    private final InventoryStore inventory;
+    private final CallerPermissions permissions;
+
+    VisibleExplanations(ClusterExplainer explanations, InventoryStore inventory, CallerPermissions permissions) {
+        this.explanations = explanations;
+        this.inventory = inventory;
+        this.permissions = permissions;
+    }
+
+    public Explanation explainCluster(ClusterName name) {
+        inventory.get(name);
+        Explanation explanation = explanations.explain(name);
+        return permissions.canSeeAllClusters() ? explanation : TenantRedactor.redactExplanation(explanation, permissions::redactReason);
+    }
+}

@@ -1,0 +1,66 @@
+package io.convoy.api.program;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.identity.roles.Permission;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.program.times.Span;
+import io.convoy.wave.timeline.CalendarEntry;
+import io.convoy.wave.timeline.Timeline;
+import io.convoy.wave.timeline.TimelineService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Provides the program's timeline and calendar without the parts that the caller may not see. The API and the console
+ * share it.
+ */
+@ApplicationScoped
+public class VisibleTimeline {
+
+    /** How long a request waits for the first forecast after the program has changed. */
+    private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(20);
+
+    /**
+     * How long a request for only the program's end waits for a forecast. It is short, because such requests are
+     * frequent.
+     */
+    private static final Duration END_FORECAST_TIMEOUT = Duration.ofMillis(300);
+
+    private final TimelineService timelines;
+    private final CallerIdentity caller;
+    private final CallerPermissions permissions;
+
+    VisibleTimeline(TimelineService timelines, CallerIdentity caller, CallerPermissions permissions) {
+        this.timelines = timelines;
+        this.caller = caller;
+        this.permissions = permissions;
+    }
+
+    public Timeline loadTimeline(Span span) {
+        return TenantRedactor.redactTimeline(timelines.currentTimeline(span, FORECAST_TIMEOUT), permissions);
+    }
+
+    /** Returns the expected end of the program, or UNKNOWN if the caller may not see the whole fleet. */
+    public Timeline.Outcome forecastEnd() {
+        return permissions.canSeeAllClusters() ? timelines.forecastEnd(END_FORECAST_TIMEOUT) : Timeline.Outcome.UNKNOWN;
+    }
+
+    /**
+     * Returns the calendar entries of the clusters that the caller may see, and the entries that apply to all clusters.
+     */
+    public List<CalendarEntry> listCalendarEntries(Span span) {
+        boolean canSeeAll = caller.grants().allows(Permission.CALENDAR_READ, FleetLocation.FLEET);
+        return CalendarEntry.listInRange(timelines.currentTimeline(span, FORECAST_TIMEOUT), span).stream()
+                .filter(entry -> canSeeAll || isVisible(entry))
+                .toList();
+    }
+
+    private boolean isVisible(CalendarEntry entry) {
+        return entry.cluster()
+                .map(cluster -> permissions.hasPermission(Permission.CALENDAR_READ, cluster))
+                .orElse(entry.kind() != CalendarEntry.Kind.HOLD
+                        && entry.select().isEmpty());
+    }
+}

@@ -1,0 +1,47 @@
+package io.convoy.api.program;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.base.ClusterName;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.wave.people.HoldService;
+import io.convoy.wave.people.ProgramProgress;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Serves the state of a cluster's window and the holds that pause the cluster. */
+@Path("/api/v1/clusters/{name}/standing")
+@Blocking
+class WindowAndHoldsResource {
+
+    private final ProgramProgress progress;
+    private final HoldService holds;
+    private final InventoryStore inventory;
+    private final CallerPermissions permissions;
+
+    WindowAndHoldsResource(ProgramProgress progress, HoldService holds, InventoryStore inventory, CallerPermissions permissions) {
+        this.progress = progress;
+        this.holds = holds;
+        this.inventory = inventory;
+        this.permissions = permissions;
+    }
+
+    @GET
+    @RequiresPermission(Permission.FLEET_READ)
+    @Operation(summary = "Whether the cluster's window is open, when that changes, and which holds stop it")
+    public Standing getWindowAndHolds(@PathParam("name") ClusterName name) {
+        inventory.get(name);
+        return new Standing(
+                progress.currentWindow(name),
+                holds.listActive(name).stream().map(this::toVisibleHold).toList());
+    }
+
+    private HoldView toVisibleHold(HoldService.ActiveHold activeHold) {
+        HoldView view = HoldView.of(activeHold);
+        return HoldsResource.isVisible(activeHold.hold().scope(), permissions) ? view : TenantRedactor.redactHold(view);
+    }
+}

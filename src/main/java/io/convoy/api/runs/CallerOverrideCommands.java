@@ -1,0 +1,74 @@
+package io.convoy.api.runs;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.identity.FourEyesPolicy;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.execution.engine.RunAbandonment;
+import io.convoy.execution.engine.RunOverrides;
+import io.convoy.execution.engine.RunService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Overrides steps, waives objections and abandons stuck runs on behalf of the caller, for the API and the console. Each
+ * command needs a reason and is subject to the four-eyes rule.
+ */
+@ApplicationScoped
+public class CallerOverrideCommands {
+
+    private final RunService runs;
+    private final RunOverrides overrides;
+    private final RunAbandonment abandonment;
+    private final CallerIdentity caller;
+    private final FourEyesPolicy fourEyes;
+
+    CallerOverrideCommands(
+            RunService runs, RunOverrides overrides, RunAbandonment abandonment, CallerIdentity caller, FourEyesPolicy fourEyes) {
+        this.runs = runs;
+        this.overrides = overrides;
+        this.abandonment = abandonment;
+        this.caller = caller;
+        this.fourEyes = fourEyes;
+    }
+
+    public void overrideStep(RunId run, StepId step, @Nullable List<String> acceptedLosses, @Nullable String reason) {
+        overrides.overrideStep(run, step, checkNames(acceptedLosses, "/lose"), authorizeWithReason(run, reason), caller.actor());
+    }
+
+    public void waiveObjections(RunId run, @Nullable List<String> names, @Nullable String reason) {
+        Set<String> validNames = checkNames(names, "/names");
+        if (validNames.isEmpty()) {
+            throw Refusal.invalidAt("/names", "Name at least one client, group or table, as the step's objections do");
+        }
+        overrides.waiveObjections(run, validNames, authorizeWithReason(run, reason), caller.actor());
+    }
+
+    public void abandonRun(RunId run, @Nullable String reason) {
+        abandonment.abandon(run, authorizeWithReason(run, reason), caller.actor());
+    }
+
+    /** Checks the reason and the four-eyes rule, and returns the trimmed reason. */
+    private String authorizeWithReason(RunId run, @Nullable String reason) {
+        if (reason == null || reason.isBlank()) {
+            throw Refusal.invalidAt("/reason", "A reason is required; it appears in the audit record and the evidence");
+        }
+        runs.find(run).ifPresent(fourEyes::checkOverride);
+        return CallerRunCommands.validateReason(reason);
+    }
+
+    private static Set<String> checkNames(@Nullable List<String> names, String pointer) {
+        Set<String> validNames = new TreeSet<>();
+        for (String name : names == null ? List.<String>of() : names) {
+            if (name == null || name.isBlank()) {
+                throw Refusal.invalidAt(pointer, "A name cannot be empty");
+            }
+            validNames.add(name);
+        }
+        return validNames;
+    }
+}

@@ -1,0 +1,55 @@
+package io.convoy.ui.fleet;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.wave.people.ClusterSkipService;
+import io.convoy.wave.people.HoldService;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Executes a previewed bulk action. A cluster that is rejected does not stop the others. */
+@Singleton
+class BulkActionExecutor {
+
+    private final HoldService holds;
+    private final ClusterSkipService choices;
+    private final WaveReassigner waveReassigner;
+    private final BulkPlanner bulkPlanner;
+
+    BulkActionExecutor(HoldService holds, ClusterSkipService choices, WaveReassigner waveReassigner, BulkPlanner bulkPlanner) {
+        this.holds = holds;
+        this.choices = choices;
+        this.waveReassigner = waveReassigner;
+        this.bulkPlanner = bulkPlanner;
+    }
+
+    BulkResult execute(BulkPreview preview, String reason, Actor actor) {
+        List<ClusterName> clusters = preview.possible();
+        return switch (preview.order().action()) {
+            case PLAN -> bulkPlanner.planAll(clusters, actor);
+            case HOLD -> applyToEach(clusters, name -> holds.setHold(clusterScope(name), reason, Optional.empty(), false, actor));
+            case RELEASE -> applyToEach(clusters, name -> holds.removeHold(clusterScope(name), actor));
+            case SKIP -> applyToEach(clusters, name -> choices.skipCluster(name, reason, actor));
+            case WAVE -> {
+                waveReassigner.assignToWave(clusters, preview.order().wave(), reason, actor);
+                yield applyToEach(clusters, name -> {});
+            }
+        };
+    }
+
+    private static HoldScope clusterScope(ClusterName cluster) {
+        return HoldScope.parse("cluster:" + cluster);
+    }
+
+    private static BulkResult applyToEach(List<ClusterName> clusters, Consumer<ClusterName> action) {
+        return new BulkResult(
+                clusters,
+                clusters.stream()
+                        .collect(toMap(name -> name, name -> BulkResult.runAndCatch(name, () -> action.accept(name)))));
+    }
+}

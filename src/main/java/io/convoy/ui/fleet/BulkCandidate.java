@@ -1,0 +1,59 @@
+package io.convoy.ui.fleet;
+
+import io.convoy.api.inventory.ClusterSummary;
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.Hold;
+import io.convoy.program.decide.Phase;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A cluster that is selected for a bulk action, with the facts on which its verdict depends.
+ *
+ * @param phase empty if the cluster is in no wave
+ * @param holds all active holds, of any scope
+ */
+record BulkCandidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> holds) {
+
+    private static final Set<String> INACTIVE_STATES = Set.of("NOT_STARTED", "SUCCEEDED", "ROLLED_BACK", "ABANDONED");
+
+    ClusterName name() {
+        return new ClusterName(cluster.name());
+    }
+
+    boolean hasActiveRun() {
+        return !INACTIVE_STATES.contains(cluster.state());
+    }
+
+    /**
+     * Returns whether the cluster has been migrated. A cluster that is due to migrate again does not count, even if its
+     * last run succeeded.
+     */
+    boolean hasMoved() {
+        return lastRunSucceeded() && phase.filter(Phase.NOT_STARTED::equals).isEmpty();
+    }
+
+    boolean lastRunSucceeded() {
+        return cluster.state().equals("SUCCEEDED");
+    }
+
+    Optional<Hold> findClusterHold() {
+        return holds.stream()
+                .filter(hold -> hold.scope().value().equals("cluster:" + cluster.name()))
+                .findFirst();
+    }
+
+    /** Returns a hold on the program, or on the cluster's wave or region. */
+    Optional<Hold> findBroaderHold() {
+        return holds.stream()
+                .filter(hold -> {
+                    String scope = hold.scope().value();
+                    return scope.equals("program")
+                            || scope.equals("wave:" + cluster.wave())
+                            || cluster.regions().stream()
+                                    .anyMatch(region -> scope.equalsIgnoreCase("region:" + region));
+                })
+                .findFirst();
+    }
+}

@@ -1,0 +1,80 @@
+package io.convoy.ui.fleet;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.inventory.ClusterSummary;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.identity.roles.Permission;
+import io.convoy.program.decide.Hold;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.WaveState;
+import io.convoy.wave.admission.WaveReports;
+import io.convoy.wave.admission.WaveReports.ClusterReport;
+import io.convoy.wave.admission.WaveReports.WaveReport;
+import io.convoy.wave.people.HoldService;
+import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Determines what a bulk action would do to each selected cluster. */
+@Singleton
+class BulkPreviewBuilder {
+
+    private final WaveReports waves;
+    private final HoldService holds;
+    private final WaveReassigner waveReassigner;
+    private final CallerPermissions permissions;
+
+    BulkPreviewBuilder(WaveReports waves, HoldService holds, WaveReassigner waveReassigner, CallerPermissions permissions) {
+        this.waves = waves;
+        this.holds = holds;
+        this.waveReassigner = waveReassigner;
+        this.permissions = permissions;
+    }
+
+    BulkPreview buildPreview(BulkOrder order, List<ClusterSummary> clusters) {
+        List<WaveReport> reports = waves.listReports();
+        Map<ClusterName, Phase> phases = reports.stream()
+                .flatMap(wave -> wave.clusters().stream())
+                .collect(toMap(ClusterReport::cluster, ClusterReport::progress));
+        List<Hold> activeHolds =
+                holds.listActive().stream().map(HoldService.ActiveHold::hold).toList();
+        BulkVerdictPredictor predictor = new BulkVerdictPredictor(order, targetWaveState(order, reports));
+        Map<ClusterName, Verdict> verdictsByCluster = new LinkedHashMap<>();
+        for (ClusterSummary cluster : clusters) {
+            ClusterName name = new ClusterName(cluster.name());
+            BulkCandidate candidate = new BulkCandidate(cluster, Optional.ofNullable(phases.get(name)), activeHolds);
+            verdictsByCluster.put(name, rejectIfForbidden(order.action().permission(), name).orElseGet(() -> predictor.predict(candidate)));
+        }
+        BulkPreview preview = new BulkPreview(order, verdictsByCluster);
+        return order.action() == BulkAction.WAVE ? applyProgramChecks(preview) : preview;
+    }
+
+    private static WaveState targetWaveState(BulkOrder order, List<WaveReport> waves) {
+        if (order.action() != BulkAction.WAVE) {
+            return WaveState.PLANNED;
+        }
+        return waves.stream()
+                .filter(wave -> wave.name().equals(order.wave()))
+                .map(WaveReport::state)
+                .findFirst()
+                .orElseThrow(() -> Refusal.notFound("The program has no wave '" + order.wave() + "'"));
+    }
+
+    private Optional<Verdict> rejectIfForbidden(Permission permission, ClusterName cluster) {
+        return permissions.hasPermission(permission, cluster)
+                ? Optional.empty()
+                : Optional.of(Verdict.excluded("You have no role that allows " + permission + " for it"));
+    }
+
+    private BulkPreview applyProgramChecks(BulkPreview preview) {
+        Map<ClusterName, Verdict> verdicts = new LinkedHashMap<>(preview.verdicts());
+        waveReassigner.findObjections(preview.possible(), preview.order().wave())
+                .forEach((cluster, objection) -> verdicts.put(cluster, Verdict.excluded(objection)));
+        return new BulkPreview(preview.order(), verdicts);
+    }
+}

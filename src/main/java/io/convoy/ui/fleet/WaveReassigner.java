@@ -1,0 +1,66 @@
+package io.convoy.ui.fleet;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.program.model.Program;
+import io.convoy.wave.people.ProgramChange;
+import io.convoy.wave.people.ProgramService;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Moves clusters to another wave of the program, in a single program change. */
+@Singleton
+class WaveReassigner {
+
+    private final ProgramService programs;
+
+    WaveReassigner(ProgramService programs) {
+        this.programs = programs;
+    }
+
+    /**
+     * Returns the clusters that would make the program invalid if they were moved with the others, each with the
+     * reason. Nothing is stored.
+     */
+    Map<ClusterName, String> findObjections(List<ClusterName> clusters, String wave) {
+        Map<ClusterName, String> objections = new HashMap<>();
+        Program unused = assignValidClusters(programs.readProgram().program(), clusters, wave, objections);
+        return objections;
+    }
+
+    /** Assigns as many clusters as possible. A rejected list is bisected until the clusters at fault are found. */
+    private Program assignValidClusters(
+            Program program, List<ClusterName> clusters, String wave, Map<ClusterName, String> objections) {
+        Program changedProgram = program.withClustersInWave(clusters, wave);
+        Optional<String> objection = validate(changedProgram);
+        if (objection.isEmpty() || clusters.isEmpty()) {
+            return changedProgram;
+        }
+        if (clusters.size() == 1) {
+            objections.put(clusters.get(0), objection.get());
+            return program;
+        }
+        int half = clusters.size() / 2;
+        Program afterFirstHalf = assignValidClusters(program, clusters.subList(0, half), wave, objections);
+        return assignValidClusters(afterFirstHalf, clusters.subList(half, clusters.size()), wave, objections);
+    }
+
+    private Optional<String> validate(Program program) {
+        try {
+            programs.validateProgram(program);
+            return Optional.empty();
+        } catch (Refusal refusal) {
+            return Optional.of(refusal.detail());
+        }
+    }
+
+    void assignToWave(List<ClusterName> clusters, String wave, String reason, Actor actor) {
+        ProgramService.VersionedProgram current = programs.readProgram();
+        Program changedProgram = current.program().withClustersInWave(clusters, wave);
+        programs.replaceProgram(new ProgramChange(changedProgram, Optional.of(current.version()), true, reason), actor);
+    }
+}

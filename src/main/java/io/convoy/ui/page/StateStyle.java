@@ -1,0 +1,81 @@
+package io.convoy.ui.page;
+
+import java.util.Map;
+
+/**
+ * The icon, colour and label of a state. All three are used, so that the state is accessible without colour vision or
+ * with a screen reader.
+ *
+ * @param icon the symbol's id in {@code icons.svg}
+ * @param colour {@code good}, {@code moving}, {@code warn}, {@code bad} or {@code quiet}
+ * @param word the label
+ */
+public record StateStyle(String icon, String colour, String word) {
+
+    private static final Map<String, StateStyle> RUN_STYLES = Map.of(
+            "NOT_STARTED",
+            new StateStyle("none", "quiet", "Not started"),
+            "PENDING",
+            new StateStyle("waiting", "moving", "Starting"),
+            "RUNNING",
+            new StateStyle("moving", "moving", "Moving"),
+            "WAITING",
+            new StateStyle("moving", "moving", "Under way"),
+            "PAUSED",
+            new StateStyle("paused", "warn", "Paused"),
+            "ROLLING_BACK",
+            new StateStyle("back", "warn", "Rolling back"),
+            "NEEDS_ATTENTION",
+            new StateStyle("attention", "bad", "Needs attention"),
+            "SUCCEEDED",
+            new StateStyle("done", "good", "Moved"),
+            "ROLLED_BACK",
+            new StateStyle("back", "quiet", "Rolled back"),
+            "ABANDONED",
+            new StateStyle("skipped", "bad", "Abandoned"));
+
+    private static final Map<String, StateStyle> STEP_STYLES = Map.of(
+            "PENDING", new StateStyle("none", "quiet", "To do"),
+            "UNDER_WAY", new StateStyle("moving", "moving", "Under way"),
+            "DONE", new StateStyle("done", "good", "Done"),
+            "FAILED", new StateStyle("attention", "bad", "Failed"),
+            "UNDOING", new StateStyle("back", "warn", "Being undone"),
+            "UNDONE", new StateStyle("back", "quiet", "Undone"));
+
+    private static final Map<String, StateStyle> NODE_STYLES = Map.ofEntries(
+            Map.entry("PLANNED", new StateStyle("none", "quiet", "Planned")),
+            Map.entry("PROVISIONING", new StateStyle("waiting", "quiet", "Being provided")),
+            Map.entry("PROVISIONED", new StateStyle("waiting", "quiet", "Provided")),
+            Map.entry("JOINING", new StateStyle("moving", "moving", "Joining")),
+            Map.entry("REBUILDING", new StateStyle("moving", "moving", "Copying data")),
+            Map.entry("RUNNING", new StateStyle("done", "good", "Running")),
+            Map.entry("DRAINING", new StateStyle("back", "moving", "Draining")),
+            Map.entry("LEAVING", new StateStyle("back", "moving", "Leaving")),
+            Map.entry("STOPPED", new StateStyle("paused", "warn", "Stopped")),
+            Map.entry("DELETED", new StateStyle("skipped", "quiet", "Deleted")),
+            Map.entry("DEFERRED", new StateStyle("paused", "quiet", "Deferred")),
+            Map.entry("FAILED", new StateStyle("attention", "bad", "Failed")),
+            Map.entry("UNREACHABLE", new StateStyle("attention", "bad", "Not reachable")));
+
+    /** Returns the URL of the icon. */
+    public String symbol() {
+        return StaticFiles.versionedUrl("icons.svg") + "#" + icon;
+    }
+
+    /** Returns the style for a run's state, or for {@code NOT_STARTED} if a cluster has had no run. */
+    public static StateStyle ofRun(String state) {
+        return lookUp(RUN_STYLES, state);
+    }
+
+    public static StateStyle ofStep(String status) {
+        return lookUp(STEP_STYLES, status);
+    }
+
+    public static StateStyle ofNode(String lifecycle) {
+        return lookUp(NODE_STYLES, lifecycle);
+    }
+
+    private static StateStyle lookUp(Map<String, StateStyle> styles, String state) {
+        return styles.getOrDefault(state, new StateStyle("none", "quiet", state));
+    }
+}

@@ -1,0 +1,60 @@
+package io.convoy.ui.program;
+
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Plurals;
+import io.convoy.wave.timeline.Timeline;
+import io.convoy.wave.timeline.Timeline.Progress;
+import java.util.List;
+
+/**
+ * An action that an operator can take on a wave, with its consequences.
+ *
+ * @param word the action's name in the URL
+ * @param verb the button's label
+ * @param will the consequences, one per line
+ */
+record WaveActionButton(String word, String verb, Permission permission, List<String> will) {
+
+    /** Returns the actions that the wave's state allows. */
+    static List<WaveActionButton> listAvailable(Timeline.Wave wave) {
+        String startEffect = Plurals.format(wave.count(Progress::isAhead), "cluster")
+                + " may start, each as soon as its plan is approved and windows, limits and holds allow it.";
+        String stopEffect = "Nothing more of it starts. " + Plurals.format(wave.count(Progress.MOVING::equals), "run")
+                + " will stop at the next safe point; nothing is undone.";
+        WaveActionButton abort = new WaveActionButton(
+                "abort",
+                "Abort",
+                Permission.MOVE_STOP,
+                List.of(stopEffect, "You then resume or roll back each run by itself."));
+        return switch (wave.state()) {
+            case PLANNED, ABORTED ->
+                List.of(new WaveActionButton(
+                        "start",
+                        "Start",
+                        Permission.MOVE_START,
+                        List.of(
+                                startEffect,
+                                "You can pause the wave, and roll back each run until its point of no return.")));
+            case STARTED ->
+                wave.isOver()
+                        ? List.of()
+                        : List.of(
+                                new WaveActionButton(
+                                        "pause",
+                                        "Pause",
+                                        Permission.MOVE_STOP,
+                                        List.of(stopEffect, "Its runs keep their places in the limits.")),
+                                abort);
+            case PAUSED ->
+                List.of(
+                        new WaveActionButton(
+                                "resume",
+                                "Resume",
+                                Permission.MOVE_START,
+                                List.of(
+                                        startEffect,
+                                        "Paused runs continue. The failures so far no longer count against the wave.")),
+                        abort);
+        };
+    }
+}

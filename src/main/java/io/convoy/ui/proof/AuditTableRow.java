@@ -1,0 +1,54 @@
+package io.convoy.ui.proof;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.convoy.audit.AuditEntry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One audit entry as a table row. */
+record AuditTableRow(AuditEntry entry) {
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final int MAX_DETAILS_LENGTH = 240;
+
+    public long sequence() {
+        return entry.sequence();
+    }
+
+    public Instant at() {
+        return entry.act().at();
+    }
+
+    public String who() {
+        return entry.act().actor().name();
+    }
+
+    public String act() {
+        return entry.act().act();
+    }
+
+    public String subject() {
+        return entry.act().subject();
+    }
+
+    /** Returns the entry's details as {@code name: value} pairs, truncated if they are long. */
+    public String details() {
+        List<String> pairs = new ArrayList<>();
+        try {
+            for (var field : JSON.readTree(entry.act().details()).properties()) {
+                JsonNode value = field.getValue();
+                String text = value.isValueNode() ? value.asText() : value.toString();
+                if (!text.isEmpty()) {
+                    pairs.add(field.getKey() + ": " + text);
+                }
+            }
+        } catch (JsonProcessingException e) {
+            return entry.act().details();
+        }
+        String joined = String.join(" · ", pairs);
+        return joined.length() > MAX_DETAILS_LENGTH ? joined.substring(0, MAX_DETAILS_LENGTH) + "…" : joined;
+    }
+}

@@ -1,0 +1,72 @@
+package io.convoy.ui.runs;
+
+import io.convoy.execution.latency.LatencyStore;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.watch.ReportedDrift;
+import io.convoy.hooks.delivery.Delivery;
+import io.convoy.hooks.delivery.DeliveryStore;
+import io.convoy.hooks.permits.Permit;
+import io.convoy.hooks.permits.SchemaPermits;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Loads what happens around a run: client latency, drift, open permits and webhook deliveries. */
+@Singleton
+class ExternalActivityLoader {
+
+    private static final int MAX_DELIVERIES_SHOWN = 10;
+
+    private final LatencyStore latencyStore;
+    private final ReportedDrift reportedDrift;
+    private final SchemaPermits permits;
+    private final DeliveryStore deliveries;
+
+    ExternalActivityLoader(LatencyStore latencyStore, ReportedDrift changes, SchemaPermits permits, DeliveryStore deliveries) {
+        this.latencyStore = latencyStore;
+        this.reportedDrift = changes;
+        this.permits = permits;
+        this.deliveries = deliveries;
+    }
+
+    /**
+     * The activity of other parties during a run.
+     *
+     * @param changes the reported drift
+     * @param calls the most recent webhook deliveries
+     */
+    record ExternalActivity(List<ReportedDrift.ToldChange> changes, List<Permit> permits, List<WebhookDeliveryRow> calls) {}
+
+    /** One webhook delivery. The response text is omitted, because only administrators may read it. */
+    record WebhookDeliveryRow(Instant at, String type, String receiver, String verdict) {
+
+        static WebhookDeliveryRow of(Delivery delivery) {
+            return new WebhookDeliveryRow(
+                    delivery.sentAt(),
+                    delivery.type(),
+                    delivery.receiver(),
+                    delivery.result()
+                            .map(result -> result.verdict()
+                                    .name()
+                                    .toLowerCase(Locale.ROOT)
+                                    .replace('_', ' '))
+                            .orElse("no answer yet"));
+        }
+    }
+
+    Optional<ClientLatencyView> loadClientLatency(Run run, ZoneId zone) {
+        return ClientLatencyView.of(latencyStore.listSamples(run.id(), ClientLatencyView.MAX_SAMPLES), zone);
+    }
+
+    ExternalActivity loadActivity(Run run) {
+        return new ExternalActivity(
+                reportedDrift.listByRun(run.id()),
+                run.state().isFinal() ? List.of() : permits.listOpen(run.cluster()),
+                deliveries.listByRun(run.id(), Long.MAX_VALUE, MAX_DELIVERIES_SHOWN).stream()
+                        .map(WebhookDeliveryRow::of)
+                        .toList());
+    }
+}

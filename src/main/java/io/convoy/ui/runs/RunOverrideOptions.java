@@ -1,0 +1,50 @@
+package io.convoy.ui.runs;
+
+import io.convoy.execution.engine.RunOverrides;
+import io.convoy.execution.notes.Leftover;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options that the run page offers for a stuck run, and the leftovers of an abandoned one.
+ *
+ * @param isOpen whether the run has not ended
+ * @param step the id of the step that can be overridden; null if there is none
+ * @param losses the losses that an override must name
+ * @param liftsGuard whether Convoy executes the step after the override
+ * @param left what an abandoned run has left behind
+ */
+record RunOverrideOptions(
+        boolean isOpen,
+        @Nullable String step,
+        List<StepObjection> losses,
+        boolean liftsGuard,
+        List<StepObjection> waivable,
+        List<Leftover> left) {
+
+    static RunOverrideOptions of(RunReport report, Optional<RunOverrides.OverrideRequirement> requirement, List<Leftover> leftovers) {
+        RunState state = report.run().state();
+        Optional<RunReport.StepReport> currentStep =
+                state instanceof RunState.Active activeState ? Optional.of(report.steps().get(activeState.step())) : Optional.empty();
+        return new RunOverrideOptions(
+                !state.isFinal(),
+                currentStep.filter(step -> requirement.isPresent())
+                        .map(step -> step.planned().id().value())
+                        .orElse(null),
+                requirement.map(RunOverrides.OverrideRequirement::losses).orElse(List.of()),
+                requirement.filter(RunOverrides.OverrideRequirement::liftsGuard).isPresent(),
+                currentStep
+                        .flatMap(step -> step.findRequest(state))
+                        .flatMap(OperatorRequest::objections)
+                        .orElse(List.of())
+                        .stream()
+                        .filter(objection -> !objection.isLoss())
+                        .toList(),
+                leftovers);
+    }
+}

@@ -1,0 +1,104 @@
+package io.convoy.ui.runs;
+
+import io.convoy.api.runs.StepView;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport;
+import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.plan.model.Step;
+import io.convoy.ui.page.StateStyle;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run with one of its phases in detail, prepared for the run page.
+ *
+ * @param reason why the run is in its state, redacted for the user; may be empty
+ * @param present the current step; null if there is none
+ * @param question the question that the run asks an operator now; null if there is none
+ * @param instructions what the current step needs the operator to do
+ * @param shown the phase whose steps are listed
+ */
+record RunPageView(
+        Run run,
+        String reason,
+        @Nullable RunStepRow present,
+        @Nullable GateQuestion question,
+        List<String> instructions,
+        List<PhaseView> phases,
+        PhaseView shown,
+        List<RunActionButton> acts) {
+
+    /** A step that waits for an operator's answer. */
+    record GateQuestion(String step, String title, String why) {}
+
+    static RunPageView of(RunReport report, String reason, Optional<Integer> phase, Instant now) {
+        List<StepView> steps =
+                report.steps().stream().map(step -> StepView.of(step, now)).toList();
+        List<PhaseView> phases = PhaseView.groupByPhase(steps);
+        Optional<StepReport> currentStep = findCurrentStep(report);
+        PhaseView shown = phase.filter(number -> number > 0 && number <= phases.size())
+                .map(number -> phases.get(number - 1))
+                .orElseGet(() -> defaultPhase(phases));
+        return new RunPageView(
+                report.run(),
+                reason,
+                currentStep.map(step -> new RunStepRow(StepView.of(step, now))).orElse(null),
+                currentStep.flatMap(step -> findQuestion(report.run(), step)).orElse(null),
+                currentStep.flatMap(step -> step.findRequest(report.run().state()))
+                        .map(OperatorRequest::instructions)
+                        .orElse(List.of()),
+                phases,
+                shown,
+                RunActionButton.listAvailable(report));
+    }
+
+    private static Optional<StepReport> findCurrentStep(RunReport report) {
+        return report.run().state() instanceof RunState.Active state
+                ? report.steps().stream().skip(state.step()).findFirst()
+                : Optional.empty();
+    }
+
+    /** Returns the active phase or, failing that, the first unfinished one, or else the last. */
+    private static PhaseView defaultPhase(List<PhaseView> phases) {
+        return phases.stream()
+                .filter(PhaseView::isActive)
+                .findFirst()
+                .or(() -> phases.stream()
+                        .filter(phase -> phase.done() < phase.steps().size())
+                        .findFirst())
+                .orElseGet(() -> phases.get(phases.size() - 1));
+    }
+
+    private static Optional<GateQuestion> findQuestion(Run run, StepReport currentStep) {
+        if (currentStep.findRequest(run.state())
+                .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
+                .filter(request -> !currentStep.planned().apply().waitsForOperator())
+                .isPresent()) {
+            return Optional.of(new GateQuestion(
+                    currentStep.planned().id().value(),
+                    "Are these nodes deleted, with their data?",
+                    "Convoy sees only whether their ports are closed."));
+        }
+        boolean isRollingBack = run.state().currentDirection() == RunState.Direction.BACK;
+        Optional<Step> step = run.state().currentDirection().selectStep(currentStep.planned());
+        return step.filter(Step::waitsForOperator)
+                // Keep the question during each poll too, or the form would vanish while the operator is typing.
+                .filter(gateStep -> run.state().isDriven())
+                .map(gateStep -> new GateQuestion(
+                        currentStep.planned().id().value(),
+                        currentStep.planned().title(),
+                        isRollingBack ? currentStep.planned().undo().why() : currentStep.planned().why()));
+    }
+
+    public StateStyle look() {
+        return StateStyle.ofRun(run.state().word());
+    }
+
+    public List<RunStepRow> steps() {
+        return shown.steps().stream().map(RunStepRow::new).toList();
+    }
+}

@@ -1,0 +1,70 @@
+package io.convoy.ui.today;
+
+import io.convoy.api.program.AgendaBody;
+import io.convoy.base.DurationText;
+import io.convoy.inventory.model.Plurals;
+import io.convoy.ui.page.ConsoleUrl;
+import io.convoy.ui.page.StateStyle;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One action item on the console's start page. */
+record ActionItemRow(AgendaBody.Item item) {
+
+    private static final Map<String, StateStyle> STYLES_BY_KIND = Map.of(
+            "REPAIR", new StateStyle("attention", "bad", "In trouble"),
+            "ANSWER", new StateStyle("question", "warn", "Question"),
+            "ACT", new StateStyle("question", "warn", "By hand"),
+            "RESUME", new StateStyle("paused", "warn", "Paused"),
+            "HOLD", new StateStyle("held", "warn", "Held"),
+            "PROGRAM", new StateStyle("attention", "warn", "Never starts"),
+            "WEBHOOK", new StateStyle("attention", "warn", "Not delivered"),
+            "REVIEW", new StateStyle("plans", "moving", "To review"),
+            "PLAN", new StateStyle("plans", "quiet", "To plan"),
+            "WAVE", new StateStyle("program", "moving", "Wave"));
+
+    /**
+     * Returns an element id that is stable for the same item, so that the page does not jump when other items appear or
+     * disappear.
+     */
+    public String id() {
+        return String.join("-", item.kind(), item.run().or(item::wave).orElse(""), String.join("-", item.clusters()))
+                .replaceAll("[^A-Za-z0-9-]", "_");
+    }
+
+    public StateStyle look() {
+        return STYLES_BY_KIND.getOrDefault(item.kind(), new StateStyle("waiting", "quiet", "Waits"));
+    }
+
+    /** Returns the URL of the page on which the operator can handle the item. */
+    public String address() {
+        if (item.run().isPresent()) {
+            return "/ui/runs/" + item.run().get();
+        }
+        String waveUrl =
+                item.wave().map(name -> "/ui/waves/" + ConsoleUrl.encode(name)).orElse("/ui/program");
+        String clusterUrl = item.count() == 1 ? "/ui/clusters/" + item.clusters().get(0) : "";
+        return switch (item.kind()) {
+            case "WAVE", "RESUME" -> waveUrl;
+            case "HOLD" -> "/ui/program#holds";
+            case "WEBHOOK" -> "/ui/settings#subscribers";
+            case "REVIEW" -> clusterUrl.isEmpty() ? "/ui/plans" : clusterUrl + "/plans/latest";
+            case "PLAN" ->
+                ConsoleUrl.of("/ui/clusters").withParameter("wave", item.wave().orElse("")).toString();
+            default -> clusterUrl.isEmpty() ? waveUrl : clusterUrl;
+        };
+    }
+
+    public @Nullable Instant since() {
+        return item.since().orElse(null);
+    }
+
+    /** Describes the clusters that the item blocks, or returns an empty string if there are none. */
+    public String heldUp() {
+        return item.heldUp() == 0
+                ? ""
+                : Plurals.format(item.heldUp(), "cluster") + " cannot start before, " + DurationText.format(item.work())
+                        + " of work";
+    }
+}

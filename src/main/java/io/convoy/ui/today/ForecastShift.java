@@ -1,0 +1,30 @@
+package io.convoy.ui.today;
+
+import io.convoy.base.DurationText;
+import io.convoy.wave.timeline.TrendStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The change in the program's expected end over the last week.
+ *
+ * @param since a week ago, or the time of the first recorded forecast
+ * @param later how much later the end is now; negative if it is earlier
+ */
+record ForecastShift(Instant since, Duration later) {
+
+    static Optional<ForecastShift> of(Instant currentEnd, List<TrendStore.EndSample> samples) {
+        return samples.stream()
+                .findFirst()
+                .map(first -> new ForecastShift(first.hour(), Duration.between(first.likely(), currentEnd)));
+    }
+
+    /** Describes the change in whole hours, because the forecast is not more precise. */
+    public String words() {
+        Duration hours = later.abs().truncatedTo(ChronoUnit.HOURS);
+        return hours.isZero() ? "none" : DurationText.format(hours) + (later.isNegative() ? " sooner" : " later");
+    }
+}
