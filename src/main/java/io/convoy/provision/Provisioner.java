@@ -7,7 +7,7 @@ package io.convoy.provision;
 public interface Provisioner {
 
     /** Returns the node's current state without changing anything. */
-    ProvisionState look(NodeOrder order);
+    ProvisionState readState(NodeOrder order);
 
     /** Performs the next action that is needed for the node to run. */
     ProvisionState provide(NodeOrder order);

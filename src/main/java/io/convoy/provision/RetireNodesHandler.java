@@ -46,7 +46,7 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         boolean reliesOnConfirmation = false;
         for (PlannedNode node : step.nodes()) {
             NodeOrder order = NodeOrder.of(context.cluster(), step, node);
-            ProvisionState stateBefore = provisioner.look(order);
+            ProvisionState stateBefore = provisioner.readState(order);
             if (stateBefore instanceof ProvisionState.Absent) {
                 tally.add(node, stateBefore);
                 continue;

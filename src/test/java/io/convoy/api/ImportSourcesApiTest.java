@@ -10,7 +10,7 @@ import static org.hamcrest.Matchers.hasItem;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.PostgresForTests;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.FormFiles;
+import io.convoy.cli.client.MultipartForm;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -50,7 +50,7 @@ class ImportSourcesApiTest {
     void theCommandLineSendsSuchAForm() throws IOException {
         ConvoyClient convoy = new ConvoyClient(URI.create("http://127.0.0.1:" + RestAssured.port), Optional.empty());
         Path samples = SAMPLES.toPath();
-        FormFiles files = FormFiles.of(
+        MultipartForm files = MultipartForm.of(
                 List.of(samples.resolve("workbook.xlsx"), samples.resolve("ec2.json")),
                 Optional.of(samples.resolve("cmdb-mapping.yaml")));
 

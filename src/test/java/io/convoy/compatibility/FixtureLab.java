@@ -5,9 +5,9 @@ import io.convoy.base.ClusterName;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.LoadOrder;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.Lab;
@@ -73,7 +73,7 @@ final class FixtureLab {
             case "payments" -> startKafka(lab, broker(name, "127.242.1"), "4MiB");
             case "clicks" -> {
                 ZooKeeperLayout ensemble = new ZooKeeperLayout(new ClusterName(name), "zookeeper", "127.243.9", 1);
-                lab.zookeeper(ensemble.cluster(), ensemble.orders()).start();
+                lab.defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders()).start();
                 startKafka(lab, broker(name, "127.243.1").onZooKeeper("127.243.9.1:2181/clicks"), "1MiB");
             }
             case "trips" -> startKafka(lab, broker(name, "127.244.1"), "1MiB");
@@ -84,26 +84,26 @@ final class FixtureLab {
 
     private static void startCassandra(Lab lab, String name, String block, String data) {
         DatacenterLayout layout =
-                DatacenterLayout.first(name, DATACENTER, block, 1).withSettings(CASSANDRA);
-        LabCluster cluster = lab.cassandra(layout.cluster(), layout.orders());
+                DatacenterLayout.firstDatacenter(name, DATACENTER, block, 1).withSettings(CASSANDRA);
+        LabCluster cluster = lab.defineCassandraCluster(layout.cluster(), layout.orders());
         cluster.start();
-        LabAccounts.create(cluster, DATACENTER);
+        LabAccounts.createRoles(cluster, DATACENTER);
         List<KeyspaceLayout> keyspaces =
                 List.of(KeyspaceLayout.inDatacenter(name, DATACENTER, 1), new KeyspaceLayout.Simple("archive", 1));
         DataLoader.load(
-                LabAccounts.operator(layout.addresses(), DATACENTER),
-                new LoadOrder(keyspaces, ByteSize.parse(data)),
+                LabAccounts.operatorLogin(layout.addresses(), DATACENTER),
+                new DataLoadSpec(keyspaces, ByteSize.parse(data)),
                 progress -> {});
     }
 
     private static KafkaLayout broker(String name, String block) {
-        return KafkaLayout.first(name, DATACENTER, block, 1)
+        return KafkaLayout.newCluster(name, DATACENTER, block, 1)
                 .withSettings(SINGLE_BROKER)
                 .withJmx();
     }
 
     private static void startKafka(Lab lab, KafkaLayout layout, String data) {
-        lab.kafka(layout.cluster(), layout.orders()).start();
-        TopicLoader.load(layout.bootstrapServers(), new TopicOrder("history", 1, 2, ByteSize.parse(data)));
+        lab.defineKafkaCluster(layout.cluster(), layout.orders()).start();
+        TopicLoader.load(layout.bootstrapServers(), new TopicLoadSpec("history", 1, 2, ByteSize.parse(data)));
     }
 }

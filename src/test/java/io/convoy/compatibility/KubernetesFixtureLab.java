@@ -5,7 +5,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.LoadOrder;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.Lab;
@@ -27,17 +27,17 @@ final class KubernetesFixtureLab {
         try (Lab lab = Lab.open(LabHome.standard(), Path.of(arguments[0]));
                 K8ssandraLab kubernetes =
                         K8ssandraLab.start(Path.of("kubernetes").toAbsolutePath(), lab)) {
-            lab.directory().configure(SHOP, LabCluster.NEVER_KILLED);
+            lab.directory().setMachineImage(SHOP, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
             // The lab takes a cluster's addresses from the block of its known nodes. This node is never started.
-            lab.cassandra(
+            lab.defineCassandraCluster(
                     SHOP,
-                    DatacenterLayout.first(SHOP.value(), "unused", "127.246.9", 1)
+                    DatacenterLayout.firstDatacenter(SHOP.value(), "unused", "127.246.9", 1)
                             .orders());
-            kubernetes.createSecret(SHOP, LabAccounts.operator(List.of(), DATACENTER));
+            kubernetes.createSuperuserSecret(SHOP, LabAccounts.operatorLogin(List.of(), DATACENTER));
             kubernetes.createCluster(SHOP, List.of(DATACENTER));
             DataLoader.load(
-                    LabAccounts.operator(kubernetes.addresses(DATACENTER), DATACENTER),
-                    new LoadOrder(List.of(KeyspaceLayout.inDatacenter("shop", DATACENTER, 2)), ByteSize.parse("4MiB")),
+                    LabAccounts.operatorLogin(kubernetes.findNodeAddresses(DATACENTER), DATACENTER),
+                    new DataLoadSpec(List.of(KeyspaceLayout.inDatacenter("shop", DATACENTER, 2)), ByteSize.parse("4MiB")),
                     progress -> {});
             Files.createFile(Path.of("shop.ready"));
             System.in.readAllBytes();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.kubernetes.KubernetesApi;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubernetes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A real API server would take what the chart and {@code k8s/rbac} have, and knows every field of it. */
 class AcceptedManifestsIT {
 
-    private static final KubernetesApi API = TestKubernetes.lab().newCluster().api();
+    private static final LabKubernetesClient API = TestKubernetes.lab().newCluster().api();
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RELEASE = "convoy";
     private static final String DRY_RUN = "?dryRun=All&fieldValidation=Strict";
@@ -34,7 +34,7 @@ class AcceptedManifestsIT {
     static void createNamespaces() {
         for (String name : List.of(RELEASE, "orders", "k8ssandra-operator")) {
             API.createIfAbsent(
-                    ResourceKind.NAMESPACE.everywhere(), JSON.valueToTree(Map.of("metadata", Map.of("name", name))));
+                    LabResourceKind.NAMESPACE.collectionPath(), JSON.valueToTree(Map.of("metadata", Map.of("name", name))));
         }
     }
 
@@ -79,9 +79,9 @@ class AcceptedManifestsIT {
                 .filter(resource -> resource.path("kind").asText().equals(manifest.kind()))
                 .filter(resource -> !resource.path("name").asText().contains("/"))
                 .map(resource -> {
-                    ResourceKind kind =
-                            new ResourceKind(group, resource.path("name").asText());
-                    return resource.path("namespaced").asBoolean() ? kind.in(namespace(manifest)) : kind.everywhere();
+                    LabResourceKind kind =
+                            new LabResourceKind(group, resource.path("name").asText());
+                    return resource.path("namespaced").asBoolean() ? kind.namespacePath(namespace(manifest)) : kind.collectionPath();
                 })
                 .findFirst();
         path.ifPresent(there -> API.create(there + DRY_RUN, JSON.<ObjectNode>valueToTree(manifest.tree())));

@@ -205,19 +205,19 @@ class RetireNodesHandlerTest {
     private final class FakeProvisioner implements Provisioner {
 
         @Override
-        public ProvisionState look(NodeOrder order) {
+        public ProvisionState readState(NodeOrder order) {
             ProvisionState notRunning = byHand ? new ProvisionState.Stopped("") : new ProvisionState.Absent();
             return there.contains(order.node()) ? new ProvisionState.Present("") : notRunning;
         }
 
         @Override
         public ProvisionState provide(NodeOrder order) {
-            return look(order);
+            return readState(order);
         }
 
         @Override
         public ProvisionState stop(NodeOrder order) {
-            return look(order);
+            return readState(order);
         }
 
         @Override
@@ -226,7 +226,7 @@ class RetireNodesHandlerTest {
                 return new ProvisionState.ActionRequired("Delete " + order.node(), true);
             }
             there.remove(order.node());
-            return look(order);
+            return readState(order);
         }
     }
 }

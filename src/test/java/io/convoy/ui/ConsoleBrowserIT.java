@@ -1,6 +1,6 @@
 package io.convoy.ui;
 
-import io.convoy.cli.demo.DemoPlace;
+import io.convoy.cli.demo.DemoDirectory;
 import io.convoy.cli.demo.TestInstance;
 import io.restassured.RestAssured;
 import java.io.IOException;
@@ -19,9 +19,9 @@ class ConsoleBrowserIT {
 
     @Test
     void everyPageCanBeReadByEverybody() throws IOException {
-        new DemoPlace(PLACE).forgetServer();
+        new DemoDirectory(PLACE).deleteServerData();
         try (TestInstance convoy = new TestInstance(PLACE, Map.of())) {
-            URI console = convoy.client().address("/");
+            URI console = convoy.client().resolveUrl("/");
             RestAssured.port = console.getPort();
 
             PageCheck.all(console, PicturedFleet.moving().pages());

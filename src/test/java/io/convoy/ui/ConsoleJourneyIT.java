@@ -3,7 +3,7 @@ package io.convoy.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.convoy.cli.demo.DemoPlace;
+import io.convoy.cli.demo.DemoDirectory;
 import io.convoy.cli.demo.TestInstance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ class ConsoleJourneyIT {
 
     @BeforeAll
     static void startConvoy() {
-        new DemoPlace(PLACE).forgetServer();
+        new DemoDirectory(PLACE).deleteServerData();
         convoy = new TestInstance(PLACE, Map.of());
     }
 
@@ -65,7 +65,7 @@ class ConsoleJourneyIT {
     }
 
     private void open(String path) {
-        browser.open(convoy.client().address(path).toString());
+        browser.open(convoy.client().resolveUrl(path).toString());
     }
 
     @Test

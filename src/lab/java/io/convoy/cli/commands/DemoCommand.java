@@ -3,13 +3,13 @@ package io.convoy.cli.commands;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.demo.Demo;
-import io.convoy.cli.demo.DemoBank;
-import io.convoy.cli.demo.DemoClicks;
-import io.convoy.cli.demo.DemoOrder;
-import io.convoy.cli.demo.DemoPayments;
-import io.convoy.cli.demo.DemoPlace;
-import io.convoy.cli.demo.DemoShop;
-import io.convoy.cli.demo.DemoSource;
+import io.convoy.cli.demo.BankDemoCluster;
+import io.convoy.cli.demo.ClicksDemoCluster;
+import io.convoy.cli.demo.DemoOptions;
+import io.convoy.cli.demo.PaymentsDemoCluster;
+import io.convoy.cli.demo.DemoDirectory;
+import io.convoy.cli.demo.K8ssandraDemoCluster;
+import io.convoy.cli.demo.OrdersDemoCluster;
 import io.convoy.cli.output.Narrator;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.lab.files.Installation;
@@ -99,40 +99,40 @@ public final class DemoCommand implements OptionalCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Path file = inventory == null ? usualInventory() : inventory;
+        Path file = inventory == null ? defaultInventory() : inventory;
         if (!Files.isReadable(file)) {
             throw new IllegalStateException("There is no readable file " + file + ": name one with --inventory");
         }
         LoopbackAddresses.requireWholeRange();
-        DemoPlace place = DemoPlace.of(ConvoyHome.of(System.getenv()).made());
-        Set<String> moving = moving();
-        DemoOrder order = new DemoOrder(rollback, together, keep, ByteSize.parse(data), file, moving);
+        DemoDirectory directory = DemoDirectory.of(ConvoyHome.of(System.getenv()).ensureExists());
+        Set<String> clusterNames = selectClusters();
+        DemoOptions options = new DemoOptions(rollback, together, keep, ByteSize.parse(data), file, clusterNames);
         try (Narrator narrator = new Narrator(spec.commandLine().getOut())) {
-            return new Demo(order, place, narrator).run();
+            return new Demo(options, directory, narrator).run();
         }
     }
 
-    private Path usualInventory() {
+    private Path defaultInventory() {
         return Installation.resolve(
                 "inventory", k8ssandra ? "demo-k8ssandra.yaml" : bank ? "demo-bank.yaml" : "demo.yaml");
     }
 
-    private Set<String> moving() {
+    private Set<String> selectClusters() {
         if (k8ssandra && bank) {
             throw new ParameterException(spec.commandLine(), "--k8ssandra and --bank are two demos: choose one");
         }
         return k8ssandra || bank
-                ? Set.of((bank ? DemoBank.CLUSTER : DemoShop.CLUSTER).value())
-                : Set.copyOf(checked(clusters));
+                ? Set.of((bank ? BankDemoCluster.CLUSTER : K8ssandraDemoCluster.CLUSTER).value())
+                : Set.copyOf(requireKnownClusters(clusters));
     }
 
-    private List<String> checked(List<String> named) {
-        List<String> known = Stream.of(DemoSource.CLUSTER, DemoPayments.CLUSTER, DemoClicks.CLUSTER)
+    private List<String> requireKnownClusters(List<String> requested) {
+        List<String> knownClusters = Stream.of(OrdersDemoCluster.CLUSTER, PaymentsDemoCluster.CLUSTER, ClicksDemoCluster.CLUSTER)
                 .map(ClusterName::value)
                 .toList();
-        if (!known.containsAll(named)) {
-            throw new ParameterException(spec.commandLine(), "--clusters accepts " + known + ", not " + named);
+        if (!knownClusters.containsAll(requested)) {
+            throw new ParameterException(spec.commandLine(), "--clusters accepts " + knownClusters + ", not " + requested);
         }
-        return named;
+        return requested;
     }
 }

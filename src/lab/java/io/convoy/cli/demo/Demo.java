@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.base.DurationText;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.output.Narrator;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.software.LabHome;
@@ -26,155 +26,155 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Demo {
 
-    private static final Duration QUIET = Duration.ofSeconds(5);
-    private static final Duration ON_QUIET_CORES = Duration.ofMinutes(4);
+    private static final Duration BASELINE_PERIOD = Duration.ofSeconds(5);
+    private static final Duration EXPECTED_DURATION = Duration.ofMinutes(4);
 
-    private final DemoOrder order;
-    private final DemoPlace place;
+    private final DemoOptions options;
+    private final DemoDirectory directory;
     private final Narrator narrator;
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
-    public Demo(DemoOrder order, DemoPlace place, Narrator narrator) {
-        this.order = order;
-        this.place = place;
+    public Demo(DemoOptions options, DemoDirectory directory, Narrator narrator) {
+        this.options = options;
+        this.directory = directory;
         this.narrator = narrator;
     }
 
     public int run() throws IOException, InterruptedException {
-        narrator.begin("Removing leftovers of an earlier demo");
-        place.forgetServer();
-        try (Lab lab = Lab.open(LabHome.standard(), place.lab())) {
-            lab.clear();
-            List<DemoCluster> clusters = clusters(lab);
-            introduce(clusters);
+        narrator.beginActivity("Removing leftovers of an earlier demo");
+        directory.deleteServerData();
+        try (Lab lab = Lab.open(LabHome.standard(), directory.labDirectory())) {
+            lab.deleteAllNodes();
+            List<DemoCluster> clusters = createClusters(lab);
+            printIntroduction(clusters);
             try {
-                return run(clusters);
+                return runWithClusters(clusters);
             } finally {
                 clusters.forEach(DemoCluster::close);
             }
         }
     }
 
-    private int run(List<DemoCluster> clusters) throws IOException, InterruptedException {
-        CompletableFuture<DemoServer> convoy = CompletableFuture.supplyAsync(() -> convoy(clusters));
-        narrator.begin("Starting the clusters and Convoy, and loading data");
-        List<CompletableFuture<Void>> begun = clusters.stream()
-                .map(cluster -> CompletableFuture.runAsync(() -> begin(cluster)))
+    private int runWithClusters(List<DemoCluster> clusters) throws IOException, InterruptedException {
+        CompletableFuture<DemoServer> serverStart = CompletableFuture.supplyAsync(() -> startServer(clusters));
+        narrator.beginActivity("Starting the clusters and Convoy, and loading data");
+        List<CompletableFuture<Void>> clusterStarts = clusters.stream()
+                .map(cluster -> CompletableFuture.runAsync(() -> startAndLoad(cluster)))
                 .toList();
-        begun.forEach(CompletableFuture::join);
-        try (DemoServer server = convoy.join()) {
-            narrator.say("Follow everything in the console: " + server.url() + " (log: " + place.serverLog() + ")");
-            return move(server, clusters);
+        clusterStarts.forEach(CompletableFuture::join);
+        try (DemoServer server = serverStart.join()) {
+            narrator.printLine("Follow everything in the console: " + server.url() + " (log: " + directory.serverLog() + ")");
+            return migrateClusters(server, clusters);
         }
     }
 
-    private void begin(DemoCluster cluster) {
+    private void startAndLoad(DemoCluster cluster) {
         cluster.start();
-        cluster.fill(order.data());
-        narrator.say("  " + cluster.name() + " is up and has its data");
+        cluster.loadData(options.dataSize());
+        narrator.printLine("  " + cluster.name() + " is up and has its data");
     }
 
-    private List<DemoCluster> clusters(Lab lab) {
-        List<DemoCluster> all = List.of(
-                new DemoSource(lab),
-                new DemoPayments(lab),
-                new DemoClicks(lab),
-                new DemoShop(lab, place),
-                new DemoBank(lab, place));
-        return all.stream().filter(cluster -> order.moves(cluster.name())).toList();
+    private List<DemoCluster> createClusters(Lab lab) {
+        List<DemoCluster> allClusters = List.of(
+                new OrdersDemoCluster(lab),
+                new PaymentsDemoCluster(lab),
+                new ClicksDemoCluster(lab),
+                new K8ssandraDemoCluster(lab, directory),
+                new BankDemoCluster(lab, directory));
+        return allClusters.stream().filter(cluster -> options.includesCluster(cluster.name())).toList();
     }
 
-    private void introduce(List<DemoCluster> clusters) {
-        narrator.say("Convoy moves these clusters " + (order.together() ? "at the same time" : "in turn")
-                + ", while clients use them" + (order.rollback() ? ", then rolls everything back" : "") + ":");
-        clusters.forEach(cluster -> narrator.say("  %-9s %s".formatted(cluster.name(), cluster.story())));
-        narrator.say("Expect about " + DurationText.format(ON_QUIET_CORES)
+    private void printIntroduction(List<DemoCluster> clusters) {
+        narrator.printLine("Convoy moves these clusters " + (options.concurrent() ? "at the same time" : "in turn")
+                + ", while clients use them" + (options.rollback() ? ", then rolls everything back" : "") + ":");
+        clusters.forEach(cluster -> narrator.printLine("  %-9s %s".formatted(cluster.name(), cluster.describeMigration())));
+        narrator.printLine("Expect about " + DurationText.format(EXPECTED_DURATION)
                 + " on two quiet cores, two or three times that on busy ones. Ctrl-C ends everything.");
     }
 
-    private DemoServer convoy(List<DemoCluster> clusters) {
+    private DemoServer startServer(List<DemoCluster> clusters) {
         Map<String, String> secrets = new HashMap<>();
         clusters.forEach(cluster -> secrets.putAll(cluster.secrets()));
-        return DemoServer.start(place, DemoPlace.freePort(), secrets);
+        return DemoServer.start(directory, DemoDirectory.findFreePort(), secrets);
     }
 
-    private int move(DemoServer server, List<DemoCluster> clusters) throws IOException, InterruptedException {
-        ConvoyClient convoy = server.client();
-        String inventory = Files.readString(order.inventory());
+    private int migrateClusters(DemoServer server, List<DemoCluster> clusters) throws IOException, InterruptedException {
+        ConvoyClient client = server.client();
+        String inventory = Files.readString(options.inventory());
         for (DemoCluster cluster : clusters) {
-            inventory = cluster.completed(inventory);
+            inventory = cluster.completeInventory(inventory);
         }
-        convoy.postBytes("/inventory/imports?format=yaml&dryRun=false", inventory.getBytes(UTF_8));
-        narrator.say("Imported " + order.inventory());
-        try (DemoCrowd crowd = DemoCrowd.start(clusters, convoy)) {
+        client.postBytes("/inventory/imports?format=yaml&dryRun=false", inventory.getBytes(UTF_8));
+        narrator.printLine("Imported " + options.inventory());
+        try (DemoWorkloads workloads = DemoWorkloads.start(clusters, client)) {
             long clientsStarted = System.nanoTime();
-            DemoPlans plans = new DemoPlans(convoy, place, narrator);
-            Map<String, JsonNode> approved = new LinkedHashMap<>();
+            DemoPlanner planner = new DemoPlanner(client, directory, narrator);
+            Map<String, JsonNode> approvedPlans = new LinkedHashMap<>();
             for (DemoCluster cluster : clusters) {
-                approved.put(cluster.name(), plans.approved(cluster.name()));
+                approvedPlans.put(cluster.name(), planner.planAndApprove(cluster.name()));
             }
-            DemoNeighbours neighbours = DemoNeighbours.approved(convoy);
-            if (!neighbours.names().isEmpty()) {
-                narrator.say("At the same time " + String.join(", ", neighbours.names())
+            SimulatedDemoClusters simulatedClusters = SimulatedDemoClusters.planAndApprove(client);
+            if (!simulatedClusters.names().isEmpty()) {
+                narrator.printLine("At the same time " + String.join(", ", simulatedClusters.names())
                         + " move, simulated without servers");
             }
             // The clients have been running since before the planning, so that time counts towards their baseline.
-            Duration used = Duration.ofNanos(System.nanoTime() - clientsStarted);
-            Patience.pause(used.compareTo(QUIET) < 0 ? QUIET.minus(used) : Duration.ZERO);
-            int atOnce = order.together() ? clusters.size() : 1;
-            DemoProgram program = new DemoProgram(convoy, List.copyOf(approved.keySet()), neighbours.names(), atOnce);
+            Duration elapsed = Duration.ofNanos(System.nanoTime() - clientsStarted);
+            Sleeper.sleep(elapsed.compareTo(BASELINE_PERIOD) < 0 ? BASELINE_PERIOD.minus(elapsed) : Duration.ZERO);
+            int concurrency = options.concurrent() ? clusters.size() : 1;
+            DemoProgram program = new DemoProgram(client, List.copyOf(approvedPlans.keySet()), simulatedClusters.names(), concurrency);
             program.start();
-            DemoWatch watch = new DemoWatch(narrator, new DemoPause(convoy, narrator), program);
-            Map<String, RunDetail> runs = watch.follow(crowd.runs(convoy, order.rollback()));
-            boolean fine = DemoWatch.stuck(runs).isEmpty()
-                    ? proven(convoy, crowd, neighbours, runs, approved)
-                    : failed(DemoWatch.stuck(runs));
-            if (order.keep()) {
-                narrator.say("Left running at " + server.url() + "; Ctrl-C ends everything");
-                narrator.goesOn(() -> "Left running at " + server.url());
+            DemoMonitor monitor = new DemoMonitor(narrator, new DemoHold(client, narrator), program);
+            Map<String, RunDetail> runs = monitor.followRuns(workloads.createRunDrivers(client, options.rollback()));
+            boolean succeeded = DemoMonitor.describeStuckRuns(runs).isEmpty()
+                    ? verifyResults(client, workloads, simulatedClusters, runs, approvedPlans)
+                    : reportFailure(DemoMonitor.describeStuckRuns(runs));
+            if (options.keepRunning()) {
+                narrator.printLine("Left running at " + server.url() + "; Ctrl-C ends everything");
+                narrator.setIdleStatus(() -> "Left running at " + server.url());
                 Thread.currentThread().join();
             }
-            narrator.goesOn(() -> "Stopping every server");
-            return fine ? 0 : 1;
+            narrator.setIdleStatus(() -> "Stopping every server");
+            return succeeded ? 0 : 1;
         }
     }
 
-    private boolean proven(
-            ConvoyClient convoy,
-            DemoCrowd crowd,
-            DemoNeighbours neighbours,
+    private boolean verifyResults(
+            ConvoyClient client,
+            DemoWorkloads workloads,
+            SimulatedDemoClusters simulatedClusters,
             Map<String, RunDetail> runs,
             Map<String, JsonNode> plans)
             throws IOException {
-        narrator.goesOn(() -> "Waiting for the simulated clusters");
-        neighbours.await();
-        crowd.phase("after");
-        Patience.pause(QUIET);
-        narrator.begin("Reading back every acknowledged write");
-        DemoProof proof = new DemoProof(convoy, order, place);
+        narrator.setIdleStatus(() -> "Waiting for the simulated clusters");
+        simulatedClusters.awaitCompletion();
+        workloads.startPhase("after");
+        Sleeper.sleep(BASELINE_PERIOD);
+        narrator.beginActivity("Reading back every acknowledged write");
+        DemoVerifier verifier = new DemoVerifier(client, options, directory);
         List<String> faults = new ArrayList<>();
-        proof.of(crowd.reports(runs, order.rollback()), plans, narrator::say).forEach(faults::add);
+        verifier.verify(workloads.collectReports(runs, options.rollback()), plans, narrator::printLine).forEach(faults::add);
         if (!faults.isEmpty()) {
-            return failed(faults);
+            return reportFailure(faults);
         }
-        narrator.say("Nothing was lost and nothing failed, in " + taken() + ". Every number is in " + place.report());
-        narrator.say(
-                order.rollback()
+        narrator.printLine("Nothing was lost and nothing failed, in " + formatElapsedTime() + ". Every number is in " + directory.reportFile());
+        narrator.printLine(
+                options.rollback()
                         ? "Next: ./convoy demo, which completes the move"
                         : "Next: ./convoy demo --rollback, or your own clusters: ./convoy up, then ./convoy import"
                                 + " YOUR-FILE");
         return true;
     }
 
-    private boolean failed(List<String> faults) {
-        narrator.say("");
-        narrator.say("FAILED after " + taken() + ":");
-        faults.forEach(fault -> narrator.say("  " + fault));
-        narrator.say("Look at " + place.serverLog() + "; ./convoy demo --keep leaves everything running.");
+    private boolean reportFailure(List<String> faults) {
+        narrator.printLine("");
+        narrator.printLine("FAILED after " + formatElapsedTime() + ":");
+        faults.forEach(fault -> narrator.printLine("  " + fault));
+        narrator.printLine("Look at " + directory.serverLog() + "; ./convoy demo --keep leaves everything running.");
         return false;
     }
 
-    private String taken() {
-        return DurationText.format(Duration.ofNanos(System.nanoTime() - began));
+    private String formatElapsedTime() {
+        return DurationText.format(Duration.ofNanos(System.nanoTime() - startNanos));
     }
 }

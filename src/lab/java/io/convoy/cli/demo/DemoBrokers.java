@@ -13,28 +13,28 @@ import java.util.stream.IntStream;
  * @param source the old brokers, numbered from 1
  * @param target the new brokers, numbered after the old ones
  */
-record DemoBrokers(KafkaLayout old, KafkaLayout fresh) {
+record DemoBrokers(KafkaLayout source, KafkaLayout target) {
 
     /** Creates the topics to which the demo's clients write. */
-    void makeTopics(int partitions) {
-        KafkaWitness.createTopic(old.bootstrapServers(), partitions);
-        TransactionWitness.createTopic(old.bootstrapServers(), partitions);
+    void createWitnessTopics(int partitions) {
+        KafkaWitness.createTopic(source.bootstrapServers(), partitions);
+        TransactionWitness.createTopic(source.bootstrapServers(), partitions);
     }
 
-    DemoUsers use() {
-        return DemoKafkaUsers.start(old.bootstrapServers(), fresh.bootstrapServers());
+    DemoWorkload startWorkload() {
+        return KafkaDemoWorkload.start(source.bootstrapServers(), target.bootstrapServers());
     }
 
     /**
      * Checks with Kafka's own tools that the retired brokers have no replicas and that no reassignment or throttle
      * remains. Returns the problems found.
      */
-    List<String> independentLook(boolean rolledBack) {
-        KafkaLayout home = rolledBack ? old : fresh;
-        int before = rolledBack ? 0 : old.addresses().size();
-        List<Integer> ids = IntStream.rangeClosed(1, home.addresses().size())
-                .mapToObj(number -> before + number)
+    List<String> verifyIndependently(boolean rolledBack) {
+        KafkaLayout activeLayout = rolledBack ? source : target;
+        int idOffset = rolledBack ? 0 : source.addresses().size();
+        List<Integer> brokerIds = IntStream.rangeClosed(1, activeLayout.addresses().size())
+                .mapToObj(number -> idOffset + number)
                 .toList();
-        return KafkaTools.of(home.brokers().version(), home.bootstrapServers()).objections(ids);
+        return KafkaTools.of(activeLayout.brokers().version(), activeLayout.bootstrapServers()).findMigrationLeftovers(brokerIds);
     }
 }

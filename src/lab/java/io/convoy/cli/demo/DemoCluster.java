@@ -12,7 +12,7 @@ interface DemoCluster extends AutoCloseable {
     String name();
 
     /** Returns a short description of the cluster and its target. */
-    String story();
+    String describeMigration();
 
     /** Returns the environment variables to which the inventory's secret references refer. */
     Map<String, String> secrets();
@@ -20,7 +20,7 @@ interface DemoCluster extends AutoCloseable {
     /**
      * Returns the inventory text with machine-specific values filled in. It is called after the cluster has started.
      */
-    default String completed(String inventory) {
+    default String completeInventory(String inventory) {
         return inventory;
     }
 
@@ -28,16 +28,16 @@ interface DemoCluster extends AutoCloseable {
     void start();
 
     /** Loads test data and creates the tables or topics that the clients need. */
-    void fill(ByteSize data);
+    void loadData(ByteSize dataSize);
 
     /** Starts clients that use the cluster as applications would. */
-    DemoUsers use(ConvoyClient convoy);
+    DemoWorkload startWorkload(ConvoyClient client);
 
     /**
      * Checks the cluster after its migration or rollback with tools that are independent of Convoy, and returns the
      * problems found.
      */
-    default List<String> independentLook(boolean rolledBack) {
+    default List<String> verifyIndependently(boolean rolledBack) {
         return List.of();
     }
 

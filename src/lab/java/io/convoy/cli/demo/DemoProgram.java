@@ -11,25 +11,25 @@ import java.util.Map;
 /** The demo's program: a pilot wave with the real clusters, and a parallel wave with the simulated ones. */
 final class DemoProgram {
 
-    private final ConvoyClient convoy;
-    private final Collection<String> real;
-    private final Collection<String> pretended;
-    private int atOnce;
+    private final ConvoyClient client;
+    private final Collection<String> realClusters;
+    private final Collection<String> simulatedClusters;
+    private int concurrency;
 
     /**
      * Creates the program without storing it.
      *
      * @param concurrency how many of the real clusters may be migrated at the same time
      */
-    DemoProgram(ConvoyClient convoy, Collection<String> real, Collection<String> pretended, int atOnce) {
-        this.convoy = convoy;
-        this.real = real;
-        this.pretended = pretended;
-        this.atOnce = atOnce;
+    DemoProgram(ConvoyClient client, Collection<String> realClusters, Collection<String> simulatedClusters, int concurrency) {
+        this.client = client;
+        this.realClusters = realClusters;
+        this.simulatedClusters = simulatedClusters;
+        this.concurrency = concurrency;
     }
 
     void start() {
-        save().forEach(wave -> convoy.post("/waves/" + wave.get("name") + "/start", Map.of()));
+        saveProgram().forEach(wave -> client.post("/waves/" + wave.get("name") + "/start", Map.of()));
     }
 
     /**
@@ -39,11 +39,11 @@ final class DemoProgram {
      * @return whether this call raised the limit
      */
     boolean raiseLimitAtCutover(Collection<RunDetail> runs) {
-        if (atOnce > 1 || runs.size() == real.size() || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
+        if (concurrency > 1 || runs.size() == realClusters.size() || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
             return false;
         }
-        atOnce = 2;
-        save();
+        concurrency = 2;
+        saveProgram();
         return true;
     }
 
@@ -54,21 +54,21 @@ final class DemoProgram {
     }
 
     /** Stores the program, and returns its waves. */
-    private List<Map<String, Object>> save() {
-        List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", real)));
-        if (!pretended.isEmpty()) {
+    private List<Map<String, Object>> saveProgram() {
+        List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", realClusters)));
+        if (!simulatedClusters.isEmpty()) {
             waves.add(Map.of("name", "neighbours", "select", "team=neighbours", "order", "LONGEST_FIRST"));
         }
-        convoy.put(
+        client.put(
                 "/program",
                 Map.of(
                         "limits",
                         Map.of(
                                 "clusters",
-                                atOnce + 2,
+                                concurrency + 2,
                                 "rules",
                                 List.of(
-                                        Map.of("by", "tier", "only", "gold", "clusters", atOnce),
+                                        Map.of("by", "tier", "only", "gold", "clusters", concurrency),
                                         Map.of("by", "team", "clusters", 2))),
                         "waves",
                         waves));

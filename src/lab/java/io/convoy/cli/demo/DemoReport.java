@@ -3,7 +3,7 @@ package io.convoy.cli.demo;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.api.runs.StepView;
 import io.convoy.base.DurationText;
-import io.convoy.cli.output.Table;
+import io.convoy.cli.output.TextTable;
 import io.convoy.cli.output.Terminal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,37 +18,37 @@ import java.util.Map;
  * @param expectedState the state in which its run must have ended
  * @param independentProblems the problems found by checks that are independent of Convoy
  */
-record DemoReport(RunDetail run, DemoUsers.Verdict verdict, String state, List<String> objections) {
+record DemoReport(RunDetail run, DemoWorkload.WorkloadResult workloadResult, String expectedState, List<String> independentProblems) {
 
     DemoReport {
-        objections = List.copyOf(objections);
+        independentProblems = List.copyOf(independentProblems);
     }
 
     String headline() {
         double seconds =
-                phases().values().stream().mapToDouble(Double::doubleValue).sum();
-        return cluster() + ": " + run.summary().state() + ", its " + run.steps().size() + " steps took "
+                secondsByPhase().values().stream().mapToDouble(Double::doubleValue).sum();
+        return clusterName() + ": " + run.summary().state() + ", its " + run.steps().size() + " steps took "
                 + DurationText.format(Duration.ofSeconds(Math.round(seconds)));
     }
 
     List<String> faults() {
         List<String> faults = new ArrayList<>();
-        if (!run.summary().state().equals(state)) {
-            faults.add(cluster() + " should have ended " + state + ": "
+        if (!run.summary().state().equals(expectedState)) {
+            faults.add(clusterName() + " should have ended " + expectedState + ": "
                     + run.summary().reason());
         }
-        verdict.fault().ifPresent(fault -> faults.add(cluster() + ": " + fault));
-        objections.forEach(objection -> faults.add(cluster() + ": independent check: " + objection));
+        workloadResult.fault().ifPresent(fault -> faults.add(clusterName() + ": " + fault));
+        independentProblems.forEach(problem -> faults.add(clusterName() + ": independent check: " + problem));
         return faults;
     }
 
     String details() {
-        Table table = new Table(List.of("phase", "seconds"));
-        phases().forEach((phase, sum) -> table.row(List.of(phase, String.format(Locale.ROOT, "%.1f", sum))));
-        return headline() + System.lineSeparator() + table.fitting(Terminal.width()) + verdict.details();
+        TextTable table = new TextTable(List.of("phase", "seconds"));
+        secondsByPhase().forEach((phase, sum) -> table.addRow(List.of(phase, String.format(Locale.ROOT, "%.1f", sum))));
+        return headline() + System.lineSeparator() + table.render(Terminal.width()) + workloadResult.details();
     }
 
-    private Map<String, Double> phases() {
+    private Map<String, Double> secondsByPhase() {
         Map<String, Double> seconds = new LinkedHashMap<>();
         for (StepView step : run.steps()) {
             seconds.merge(step.phase(), step.seconds(), Double::sum);
@@ -56,7 +56,7 @@ record DemoReport(RunDetail run, DemoUsers.Verdict verdict, String state, List<S
         return seconds;
     }
 
-    private String cluster() {
+    private String clusterName() {
         return run.summary().cluster();
     }
 }

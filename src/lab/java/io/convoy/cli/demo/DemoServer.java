@@ -1,7 +1,7 @@
 package io.convoy.cli.demo;
 
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -16,26 +16,26 @@ import java.util.concurrent.TimeUnit;
 /** A Convoy server that runs in a separate process, as an operator would run it. */
 final class DemoServer implements AutoCloseable {
 
-    private static final Duration LONGEST_START = Duration.ofMinutes(2);
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Process process;
     private final ConvoyClient client;
     private final URI url;
-    private final Thread atExit = new Thread(this::end, "demo-server-end");
+    private final Thread shutdownHook = new Thread(this::stopProcess, "demo-server-end");
 
     private DemoServer(Process process, URI url) {
         this.process = process;
         this.url = url;
         this.client = new ConvoyClient(url, Optional.empty());
-        Runtime.getRuntime().addShutdownHook(atExit);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
-    static DemoServer start(DemoPlace place, int port, Map<String, String> secrets) {
-        return start(jar(), place, port, secrets);
+    static DemoServer start(DemoDirectory directory, int port, Map<String, String> secrets) {
+        return start(findApplicationJar(), directory, port, secrets);
     }
 
-    static DemoServer start(Path jar, DemoPlace place, int port, Map<String, String> secrets) {
+    static DemoServer start(Path jar, DemoDirectory directory, int port, Map<String, String> secrets) {
         ProcessBuilder command = new ProcessBuilder(List.of(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-XX:+UseSerialGC",
@@ -45,23 +45,23 @@ final class DemoServer implements AutoCloseable {
                         "-XX:MetaspaceSize=192m",
                         "-Xms192m",
                         "-Xmx384m",
-                        "-Dconvoy.lab.directory=" + place.lab(),
+                        "-Dconvoy.lab.directory=" + directory.labDirectory(),
                         "-jar",
                         jar.toString(),
                         "up"))
                 .redirectErrorStream(true)
                 .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(place.serverLog().toFile()));
+                        ProcessBuilder.Redirect.appendTo(directory.serverLog().toFile()));
         command.environment().put("CONVOY_PROVISION_ADAPTER", "lab");
         // Everything in the demo runs on this machine, so hooks must be allowed to call loopback addresses.
         command.environment().put("CONVOY_HOOKS_LOOPBACK", "true");
-        command.environment().put("CONVOY_HOME", place.home().directory().toString());
+        command.environment().put("CONVOY_HOME", directory.home().directory().toString());
         command.environment().put("CONVOY_PORT", Integer.toString(port));
         command.environment().putAll(secrets);
         try {
-            Files.createDirectories(place.directory());
+            Files.createDirectories(directory.directory());
             DemoServer server = new DemoServer(command.start(), URI.create("http://127.0.0.1:" + port));
-            server.awaitReady(place.serverLog());
+            server.awaitReady(directory.serverLog());
             return server;
         } catch (IOException e) {
             throw new UncheckedIOException("Convoy's server did not start", e);
@@ -69,20 +69,20 @@ final class DemoServer implements AutoCloseable {
     }
 
     /** Returns the path of the jar that this process is running. */
-    static Path jar() {
+    static Path findApplicationJar() {
         return Path.of(System.getProperty(
                         "convoy.jar", System.getProperty("java.class.path").split(":", -1)[0]))
                 .toAbsolutePath();
     }
 
     private void awaitReady(Path log) {
-        long deadline = System.nanoTime() + LONGEST_START.toNanos();
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!client.isReady()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
-                end();
+                stopProcess();
                 throw new IllegalStateException("Convoy's server is not ready; see its log " + log);
             }
-            Patience.pause(Duration.ofMillis(200));
+            Sleeper.sleep(Duration.ofMillis(200));
         }
     }
 
@@ -98,10 +98,10 @@ final class DemoServer implements AutoCloseable {
         return process.pid();
     }
 
-    private void end() {
+    private void stopProcess() {
         process.destroy();
         try {
-            if (!process.waitFor(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {
@@ -112,7 +112,7 @@ final class DemoServer implements AutoCloseable {
 
     @Override
     public void close() {
-        end();
-        Runtime.getRuntime().removeShutdownHook(atExit);
+        stopProcess();
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 }

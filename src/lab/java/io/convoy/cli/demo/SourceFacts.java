@@ -16,23 +16,23 @@ final class SourceFacts {
      * Describes each fact that a plan depends on and that differs between the two plans. Informative facts, such as the
      * data size, are ignored.
      */
-    static List<String> changed(JsonNode before, JsonNode after) {
-        Map<String, String> then = facts(before);
-        Map<String, String> now = facts(after);
-        TreeSet<String> names = new TreeSet<>(then.keySet());
-        names.addAll(now.keySet());
-        List<String> changed = new ArrayList<>();
+    static List<String> findChangedFacts(JsonNode before, JsonNode after) {
+        Map<String, String> factsBefore = readBindingFacts(before);
+        Map<String, String> factsAfter = readBindingFacts(after);
+        TreeSet<String> names = new TreeSet<>(factsBefore.keySet());
+        names.addAll(factsAfter.keySet());
+        List<String> changes = new ArrayList<>();
         for (String name : names) {
-            String was = then.getOrDefault(name, "nothing");
-            String is = now.getOrDefault(name, "nothing");
-            if (!was.equals(is)) {
-                changed.add(name + " was " + was + ", is " + is);
+            String oldValue = factsBefore.getOrDefault(name, "nothing");
+            String newValue = factsAfter.getOrDefault(name, "nothing");
+            if (!oldValue.equals(newValue)) {
+                changes.add(name + " was " + oldValue + ", is " + newValue);
             }
         }
-        return changed;
+        return changes;
     }
 
-    private static Map<String, String> facts(JsonNode plan) {
+    private static Map<String, String> readBindingFacts(JsonNode plan) {
         Map<String, String> facts = new TreeMap<>();
         for (JsonNode fact : plan.at("/plan/facts")) {
             if (!"INFORMATIVE".equals(fact.path("weight").asText())) {

@@ -2,7 +2,7 @@ package io.convoy.lab.cassandraclients;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.witness.AcknowledgedRows;
 import io.convoy.lab.witness.ErrorTally;
 import java.util.BitSet;
@@ -18,39 +18,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class BankClient {
 
     private static final String CLAIM = "INSERT INTO bank.claims (id, owner) VALUES (?, ?) IF NOT EXISTS";
-    private static final long APART_MILLIS = 300;
+    private static final long PAUSE_MILLIS = 300;
 
     private final AcknowledgedRows claims = new AcknowledgedRows();
     private final ErrorTally errors = new ErrorTally();
-    private final AtomicInteger next = new AtomicInteger();
+    private final AtomicInteger nextNumber = new AtomicInteger();
     private volatile boolean stopped;
-    private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> worker = CompletableFuture.completedFuture(null);
 
     /** Starts the workload and returns after its first transaction. */
-    public void start(ClientRoute route) {
-        CqlSession session = route.connect();
+    public void start(CqlClientConfig clientConfig) {
+        CqlSession session = clientConfig.connect();
         stopped = false;
-        turn(session);
-        work = CompletableFuture.runAsync(() -> work(session), task -> new Thread(task, "bank").start());
+        runIteration(session);
+        worker = CompletableFuture.runAsync(() -> runUntilStopped(session), task -> new Thread(task, "bank").start());
     }
 
-    private void work(CqlSession session) {
+    private void runUntilStopped(CqlSession session) {
         try (session) {
             while (!stopped) {
-                turn(session);
-                Pause.millis(APART_MILLIS);
+                runIteration(session);
+                LabWaits.sleepMillis(PAUSE_MILLIS);
             }
         }
     }
 
-    private void turn(CqlSession session) {
-        int number = next.getAndIncrement();
+    private void runIteration(CqlSession session) {
+        int number = nextNumber.getAndIncrement();
         try {
-            if (session.execute(BankTables.local(CLAIM, number, "first")).wasApplied()) {
+            if (session.execute(BankTables.localQuorumStatement(CLAIM, number, "first")).wasApplied()) {
                 claims.add(number);
             }
-            claims.any().ifPresent(taken -> session.execute(BankTables.local(CLAIM, (int) taken, "second")));
-            session.execute(BankTables.local(
+            claims.pickRandom().ifPresent(claimedNumber -> session.execute(BankTables.localQuorumStatement(CLAIM, (int) claimedNumber, "second")));
+            session.execute(BankTables.localQuorumStatement(
                     "UPDATE bank.accounts SET branch = ? WHERE id = ?",
                     number % BankTables.BRANCHES,
                     number % BankTables.ACCOUNTS));
@@ -62,19 +62,19 @@ public final class BankClient {
     /** Stops the workload and waits until its session is closed. */
     public void stop() {
         stopped = true;
-        work.join();
+        worker.join();
     }
 
-    public long acknowledged() {
+    public long acknowledgedCount() {
         return claims.count();
     }
 
     /** Stops the workload and describes lost claims or failed requests. The result is empty if there were none. */
-    public Optional<String> fault(ClientRoute route) {
+    public Optional<String> stopAndFindFailure(CqlClientConfig clientConfig) {
         stop();
-        BitSet lost = claims.copy();
-        try (CqlSession session = route.connect()) {
-            session.execute(BankTables.local("SELECT id, owner FROM bank.claims")).all().stream()
+        BitSet lost = claims.toBitSet();
+        try (CqlSession session = clientConfig.connect()) {
+            session.execute(BankTables.localQuorumStatement("SELECT id, owner FROM bank.claims")).all().stream()
                     .filter(row -> "first".equals(row.getString(1)))
                     .forEach(row -> lost.clear(row.getInt(0)));
         }

@@ -3,7 +3,7 @@ package io.convoy.lab.cassandraclients;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ public final class BankTables {
     static final int ACCOUNTS = 100;
     static final int BRANCHES = 7;
 
-    private static final Duration VIEW_LIMIT = Duration.ofMinutes(1);
+    private static final Duration VIEW_TIMEOUT = Duration.ofMinutes(1);
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE bank.claims (id int PRIMARY KEY, owner text)",
             "CREATE TABLE bank.accounts (id int PRIMARY KEY, branch int)",
@@ -36,24 +36,24 @@ public final class BankTables {
      * Creates and fills the tables in a datacenter of three nodes. The receipts get their third replica after they are
      * written and are never repaired, so only a quorum holds each row.
      */
-    public static void create(ClientRoute operator) {
+    public static void create(CqlClientConfig operator) {
         String datacenter = operator.localDatacenter();
-        try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
+        try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
             session.execute(KeyspaceLayout.inDatacenter("bank", datacenter, 3).createStatement());
             session.execute(KeyspaceLayout.inDatacenter("stale", datacenter, 2).createStatement());
             SCHEMA.forEach(session::execute);
             for (int id = 0; id < STALE_ROWS; id++) {
-                session.execute(local("INSERT INTO stale.receipts (id) VALUES (?)", id));
+                session.execute(localQuorumStatement("INSERT INTO stale.receipts (id) VALUES (?)", id));
             }
             for (int id = 0; id < 2 * ACCOUNTS; id++) {
-                session.execute(local("INSERT INTO bank.accounts (id, branch) VALUES (?, ?)", id, id % BRANCHES));
+                session.execute(localQuorumStatement("INSERT INTO bank.accounts (id, branch) VALUES (?, ?)", id, id % BRANCHES));
             }
             session.execute("ALTER KEYSPACE stale WITH replication = "
-                    + KeyspaceLayout.inDatacenter("stale", datacenter, 3).replication());
+                    + KeyspaceLayout.inDatacenter("stale", datacenter, 3).replicationClause());
         }
     }
 
-    static SimpleStatement local(String cql, Object... values) {
+    static SimpleStatement localQuorumStatement(String cql, Object... values) {
         return SimpleStatement.newInstance(cql, values)
                 .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM)
                 .setSerialConsistencyLevel(DefaultConsistencyLevel.LOCAL_SERIAL);
@@ -63,32 +63,32 @@ public final class BankTables {
      * Describes missing rows and inconsistent indexes or views in one datacenter. Call this only after all writes have
      * stopped.
      */
-    public static List<String> objections(ClientRoute route) {
-        try (CqlSession session = route.connect()) {
-            Set<String> accounts = accounts(session, "accounts");
-            Set<String> indexed = new HashSet<>();
+    public static List<String> findDamage(CqlClientConfig clientConfig) {
+        try (CqlSession session = clientConfig.connect()) {
+            Set<String> accounts = readAccounts(session, "accounts");
+            Set<String> indexedAccounts = new HashSet<>();
             IntStream.range(0, BRANCHES)
-                    .forEach(branch -> indexed.addAll(accounts(session, "accounts WHERE branch = " + branch)));
-            int receipts = session.execute(local("SELECT id FROM stale.receipts"))
+                    .forEach(branch -> indexedAccounts.addAll(readAccounts(session, "accounts WHERE branch = " + branch)));
+            int receipts = session.execute(localQuorumStatement("SELECT id FROM stale.receipts"))
                     .all()
                     .size();
-            List<String> objections = new ArrayList<>();
+            List<String> problems = new ArrayList<>();
             if (receipts != STALE_ROWS || accounts.size() != 2 * ACCOUNTS) {
-                objections.add("a quorum finds only " + receipts + " receipts and " + accounts.size() + " accounts");
+                problems.add("a quorum finds only " + receipts + " receipts and " + accounts.size() + " accounts");
             }
-            if (!indexed.equals(accounts)) {
-                objections.add("the index of bank.accounts finds other rows than its table has");
+            if (!indexedAccounts.equals(accounts)) {
+                problems.add("the index of bank.accounts finds other rows than its table has");
             }
             // A materialized view is updated shortly after its base table.
-            if (!Pause.until(VIEW_LIMIT, () -> accounts(session, "by_branch").equals(accounts))) {
-                objections.add("the view bank.by_branch has other rows than its table");
+            if (!LabWaits.waitUntil(VIEW_TIMEOUT, () -> readAccounts(session, "by_branch").equals(accounts))) {
+                problems.add("the view bank.by_branch has other rows than its table");
             }
-            return objections;
+            return problems;
         }
     }
 
-    private static Set<String> accounts(CqlSession session, String from) {
-        return Set.copyOf(session.execute(local("SELECT id, branch FROM bank." + from))
+    private static Set<String> readAccounts(CqlSession session, String fromClause) {
+        return Set.copyOf(session.execute(localQuorumStatement("SELECT id, branch FROM bank." + fromClause))
                 .map(row -> row.getInt(0) + " " + row.getInt(1))
                 .all());
     }

@@ -1,11 +1,11 @@
 package io.convoy.lab.cassandraclients;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.witness.AcknowledgedRows;
 import io.convoy.lab.witness.ErrorTally;
-import io.convoy.lab.witness.PhaseTimes;
-import io.convoy.lab.witness.Phases;
+import io.convoy.lab.witness.PhaseLatencies;
+import io.convoy.lab.witness.WitnessPhases;
 import io.convoy.lab.witness.WitnessReport;
 import java.util.BitSet;
 import java.util.Collection;
@@ -27,28 +27,28 @@ public final class CassandraWitness implements AutoCloseable {
 
     public static final String KEYSPACE = "witness";
 
-    private static final int IN_FLIGHT = 512;
+    private static final int MAX_IN_FLIGHT = 512;
     private static final long TICK_MILLIS = 5;
 
     private final SwitchableClient<WitnessStatements> client;
-    private final int perSecond;
+    private final int writesPerSecond;
     private final AcknowledgedRows rows = new AcknowledgedRows();
     private final ErrorTally errors = new ErrorTally();
     private final AtomicLong missedReads = new AtomicLong();
-    private final Phases phases = new Phases();
-    private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
-    private final Thread worker = new Thread(this::work, "witness");
+    private final WitnessPhases phases = new WitnessPhases();
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
+    private final Thread worker = new Thread(this::runUntilStopped, "witness");
     private volatile boolean stopped;
 
-    private CassandraWitness(ClientRoute route, int perSecond) {
-        this.client = new SwitchableClient<>(route, session -> new WitnessStatements(session, KEYSPACE));
-        this.perSecond = perSecond;
+    private CassandraWitness(CqlClientConfig clientConfig, int writesPerSecond) {
+        this.client = new SwitchableClient<>(clientConfig, session -> new WitnessStatements(session, KEYSPACE));
+        this.writesPerSecond = writesPerSecond;
         worker.setDaemon(true);
     }
 
     /** Creates the witness's keyspace and table and grants the application role access to them. */
-    public static void createSchema(ClientRoute operator, Map<String, Integer> replicationFactors) {
-        try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
+    public static void createSchema(CqlClientConfig operator, Map<String, Integer> replicationFactors) {
+        try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
             WitnessStatements.createSchema(session, new KeyspaceLayout.NetworkTopology(KEYSPACE, replicationFactors));
         }
     }
@@ -58,14 +58,14 @@ public final class CassandraWitness implements AutoCloseable {
      *
      * @param writesPerSecond the write rate; every write is followed by one read
      */
-    public static CassandraWitness start(ClientRoute route, int perSecond) {
-        CassandraWitness witness = new CassandraWitness(route, perSecond);
+    public static CassandraWitness start(CqlClientConfig clientConfig, int writesPerSecond) {
+        CassandraWitness witness = new CassandraWitness(clientConfig, writesPerSecond);
         witness.worker.start();
         return witness;
     }
 
     /** Starts a new named phase. Latencies are reported per phase. */
-    public void phase(String name) {
+    public void beginPhase(String name) {
         phases.begin(name);
     }
 
@@ -73,20 +73,20 @@ public final class CassandraWitness implements AutoCloseable {
      * Switches this client to another datacenter, as a redeployment of an application would, and returns when the
      * switch is complete.
      */
-    public void cutOver(ClientRoute route) {
-        client.cutOver(route);
+    public void cutOver(CqlClientConfig clientConfig) {
+        client.cutOver(clientConfig);
     }
 
-    public long acknowledged() {
+    public long acknowledgedCount() {
         return rows.count();
     }
 
     /** Returns the numbers of the rows that the cluster has acknowledged so far. */
     public BitSet acknowledgedRows() {
-        return rows.copy();
+        return rows.toBitSet();
     }
 
-    public long errors() {
+    public long errorCount() {
         return errors.count();
     }
 
@@ -94,46 +94,46 @@ public final class CassandraWitness implements AutoCloseable {
         return missedReads.get();
     }
 
-    private void work() {
-        long begin = System.nanoTime();
-        int next = 0;
+    private void runUntilStopped() {
+        long startNanos = System.nanoTime();
+        int nextNumber = 0;
         while (!stopped) {
-            long due = (System.nanoTime() - begin) * perSecond / TimeUnit.SECONDS.toNanos(1);
-            while (next < due && !stopped) {
-                write(next++);
-                rows.any().ifPresent(number -> read((int) number));
+            long dueCount = (System.nanoTime() - startNanos) * writesPerSecond / TimeUnit.SECONDS.toNanos(1);
+            while (nextNumber < dueCount && !stopped) {
+                writeRow(nextNumber++);
+                rows.pickRandom().ifPresent(number -> readRow((int) number));
             }
-            Pause.millis(TICK_MILLIS);
+            LabWaits.sleepMillis(TICK_MILLIS);
         }
     }
 
-    private void write(int number) {
-        send(statements -> statements.write(number).thenAccept(done -> rows.add(number)));
+    private void writeRow(int number) {
+        sendRequest(statements -> statements.writeRow(number).thenAccept(result -> rows.add(number)));
     }
 
-    private void read(int number) {
-        send(statements -> statements.read(number).thenAccept(this::noteMissed));
+    private void readRow(int number) {
+        sendRequest(statements -> statements.readRow(number).thenAccept(this::countIfMissed));
     }
 
-    private void noteMissed(boolean present) {
+    private void countIfMissed(boolean present) {
         if (!present) {
             missedReads.incrementAndGet();
         }
     }
 
-    private void send(Function<WitnessStatements, CompletionStage<Void>> request) {
+    private void sendRequest(Function<WitnessStatements, CompletionStage<Void>> request) {
         inFlight.acquireUninterruptibly();
-        PhaseTimes during = phases.current();
-        long begin = System.nanoTime();
-        client.use(request).whenComplete((done, failure) -> ended(during, System.nanoTime() - begin, failure));
+        PhaseLatencies phase = phases.current();
+        long startNanos = System.nanoTime();
+        client.withPrepared(request).whenComplete((result, failure) -> recordResult(phase, System.nanoTime() - startNanos, failure));
     }
 
-    private void ended(PhaseTimes during, long nanos, @Nullable Throwable failure) {
+    private void recordResult(PhaseLatencies phase, long nanos, @Nullable Throwable failure) {
         inFlight.release();
         if (failure == null) {
-            during.took(nanos);
+            phase.recordLatency(nanos);
         } else {
-            during.failed(nanos);
+            phase.recordFailure(nanos);
             errors.add(
                     failure instanceof CompletionException && failure.getCause() != null
                             ? failure.getCause()
@@ -145,10 +145,10 @@ public final class CassandraWitness implements AutoCloseable {
      * Counts, for each contact point, how many of the given rows are missing from that node's own replica. The witness
      * keeps running.
      */
-    public Map<String, Long> countMissingByNode(ClientRoute route, BitSet acknowledged) {
-        try (CqlSession session = route.connect()) {
+    public Map<String, Long> countMissingByNode(CqlClientConfig clientConfig, BitSet acknowledged) {
+        try (CqlSession session = clientConfig.connect()) {
             WitnessStatements reader = new WitnessStatements(session, KEYSPACE);
-            return reader.missingByNode(acknowledged, route.contactPoints());
+            return reader.countMissingByNode(acknowledged, clientConfig.contactPoints());
         }
     }
 
@@ -157,18 +157,18 @@ public final class CassandraWitness implements AutoCloseable {
         stopped = true;
         try {
             worker.join();
-            if (inFlight.tryAcquire(IN_FLIGHT, 30, TimeUnit.SECONDS)) {
+            if (inFlight.tryAcquire(MAX_IN_FLIGHT, 30, TimeUnit.SECONDS)) {
                 // Release the permits so that a second call to stop() does not block.
-                inFlight.release(IN_FLIGHT);
+                inFlight.release(MAX_IN_FLIGHT);
             }
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 
     /** Stops the workload and verifies every acknowledged row through the current datacenter. */
-    public WitnessReport report() {
-        return report(List.of());
+    public WitnessReport stopAndReport() {
+        return stopAndReport(List.of());
     }
 
     /**
@@ -176,25 +176,25 @@ public final class CassandraWitness implements AutoCloseable {
      * given node at {@code LOCAL_ONE}. If every node holds every row, the second pass reveals gaps that a quorum read
      * hides.
      */
-    public WitnessReport report(Collection<String> nodeAddresses) {
+    public WitnessReport stopAndReport(Collection<String> nodeAddresses) {
         if (!stopped) {
             stop();
         }
-        BitSet acknowledged = rows.copy();
-        FinalReading reading = FinalReading.of(acknowledged, bucket -> client.use(reader -> reader.present(bucket)));
-        Map<String, Long> missingByNode = client.use(reader -> reader.missingByNode(acknowledged, nodeAddresses));
-        List<WitnessReport.Phase> times = phases.reports();
-        double slowest =
-                times.stream().mapToDouble(WitnessReport.Phase::maxMillis).max().orElse(0);
+        BitSet acknowledged = rows.toBitSet();
+        RowVerification verification = RowVerification.verifyRows(acknowledged, bucket -> client.withPrepared(reader -> reader.readPresentRows(bucket)));
+        Map<String, Long> missingByNode = client.withPrepared(reader -> reader.countMissingByNode(acknowledged, nodeAddresses));
+        List<WitnessReport.Phase> phaseReports = phases.reports();
+        double slowestMillis =
+                phaseReports.stream().mapToDouble(WitnessReport.Phase::maxMillis).max().orElse(0);
         return new WitnessReport(
                 rows.count(),
-                reading.lost(),
-                reading.unreadable(),
+                verification.lost(),
+                verification.unreadable(),
                 missedReads.get(),
                 errors.count(),
                 errors.messages(),
-                slowest,
-                times,
+                slowestMillis,
+                phaseReports,
                 missingByNode);
     }
 

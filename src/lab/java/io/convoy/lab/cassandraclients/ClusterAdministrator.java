@@ -17,20 +17,20 @@ public final class ClusterAdministrator implements AutoCloseable {
     }
 
     /** Opens a session, and throws the driver's exception if the login fails. */
-    public static ClusterAdministrator login(ClientRoute route) {
-        return new ClusterAdministrator(route.connect(ClientRoute.SCHEMA_LIMIT));
+    public static ClusterAdministrator login(CqlClientConfig clientConfig) {
+        return new ClusterAdministrator(clientConfig.connect(CqlClientConfig.SCHEMA_TIMEOUT));
     }
 
     /**
      * Returns each keyspace's replication factors by datacenter. A keyspace that does not use {@code
      * NetworkTopologyStrategy} has an empty map.
      */
-    public Map<String, Map<String, Integer>> replication() {
+    public Map<String, Map<String, Integer>> readReplication() {
         return session.execute("SELECT keyspace_name, replication FROM system_schema.keyspaces").all().stream()
-                .collect(Collectors.toMap(row -> row.getString("keyspace_name"), ClusterAdministrator::factors));
+                .collect(Collectors.toMap(row -> row.getString("keyspace_name"), ClusterAdministrator::parseReplicationFactors));
     }
 
-    private static Map<String, Integer> factors(Row row) {
+    private static Map<String, Integer> parseReplicationFactors(Row row) {
         Map<String, Integer> factors = new TreeMap<>();
         Map<String, String> options = row.get("replication", TypeCodecs.mapOf(TypeCodecs.TEXT, TypeCodecs.TEXT));
         if (options != null && options.getOrDefault("class", "").endsWith("NetworkTopologyStrategy")) {
@@ -44,14 +44,14 @@ public final class ClusterAdministrator implements AutoCloseable {
     }
 
     /** Replaces a keyspace's entire replication and waits for schema agreement. */
-    public void replicate(String keyspace, Map<String, Integer> factors) {
+    public void setReplication(String keyspace, Map<String, Integer> factors) {
         session.execute("ALTER KEYSPACE \"" + keyspace + "\" WITH replication = "
-                + new KeyspaceLayout.NetworkTopology(keyspace, factors).replication());
+                + new KeyspaceLayout.NetworkTopology(keyspace, factors).replicationClause());
     }
 
     /** Creates a superuser for the given login. If the role already exists, only its password is set. */
-    public void allowSuperuser(ClientRoute login) {
-        session.execute(LabAccounts.role(login, true));
+    public void upsertSuperuser(CqlClientConfig login) {
+        session.execute(LabAccounts.createRoleStatement(login, true));
         session.execute("ALTER ROLE \"%s\" WITH PASSWORD = '%s'"
                 .formatted(login.user(), login.password().replace("'", "''")));
     }

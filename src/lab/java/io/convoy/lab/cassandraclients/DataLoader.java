@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 /** Fills keyspaces with incompressible data, so that a migration has something to stream. */
 public final class DataLoader {
 
-    private static final int IN_FLIGHT = 48;
-    private static final int ATTEMPTS = 5;
+    private static final int MAX_IN_FLIGHT = 48;
+    private static final int MAX_ATTEMPTS = 5;
 
-    private final LoadOrder order;
+    private final DataLoadSpec spec;
     private final Consumer<LoadProgress> listener;
     private final AtomicLong rows = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
-    private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    private DataLoader(LoadOrder order, Consumer<LoadProgress> listener) {
-        this.order = order;
+    private DataLoader(DataLoadSpec spec, Consumer<LoadProgress> listener) {
+        this.spec = spec;
         this.listener = listener;
     }
 
@@ -35,67 +35,67 @@ public final class DataLoader {
      * Creates the keyspaces, each with a table named {@code data}, and fills them. The listener is called after each
      * further percent.
      */
-    public static void load(ClientRoute operator, LoadOrder order, Consumer<LoadProgress> listener) {
-        DataLoader loader = new DataLoader(order, listener);
-        try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
-            for (KeyspaceLayout keyspace : order.keyspaces()) {
-                loader.load(session, keyspace);
+    public static void load(CqlClientConfig operator, DataLoadSpec spec, Consumer<LoadProgress> listener) {
+        DataLoader loader = new DataLoader(spec, listener);
+        try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
+            for (KeyspaceLayout keyspace : spec.keyspaces()) {
+                loader.loadKeyspace(session, keyspace);
             }
         }
     }
 
-    private void load(CqlSession session, KeyspaceLayout keyspace) {
+    private void loadKeyspace(CqlSession session, KeyspaceLayout keyspace) {
         session.execute(keyspace.createStatement());
         session.execute("CREATE TABLE IF NOT EXISTS " + keyspace.name()
                 + ".data (id bigint PRIMARY KEY, payload blob) WITH compression = {'enabled': false}");
         PreparedStatement insert =
                 session.prepare("INSERT INTO " + keyspace.name() + ".data (id, payload) VALUES (?, ?)");
-        for (long id = 0; id < order.rowsOf(keyspace); id++) {
+        for (long id = 0; id < spec.countRowsOf(keyspace); id++) {
             inFlight.acquireUninterruptibly();
-            insert(session, insert, keyspace, id, 1);
-            throwFailure();
+            insertRow(session, insert, keyspace, id, 1);
+            throwIfFailed();
         }
-        inFlight.acquireUninterruptibly(IN_FLIGHT);
-        inFlight.release(IN_FLIGHT);
-        throwFailure();
+        inFlight.acquireUninterruptibly(MAX_IN_FLIGHT);
+        inFlight.release(MAX_IN_FLIGHT);
+        throwIfFailed();
     }
 
-    private void insert(CqlSession session, PreparedStatement insert, KeyspaceLayout keyspace, long id, int attempt) {
-        session.executeAsync(insert.bind(id, payload(id))
+    private void insertRow(CqlSession session, PreparedStatement insert, KeyspaceLayout keyspace, long id, int attempt) {
+        session.executeAsync(insert.bind(id, generatePayload(id))
                         .setConsistencyLevel(ConsistencyLevel.LOCAL_QUORUM)
                         .setIdempotent(true))
                 .whenComplete((result, error) -> {
-                    if (error != null && attempt < ATTEMPTS) {
-                        insert(session, insert, keyspace, id, attempt + 1);
+                    if (error != null && attempt < MAX_ATTEMPTS) {
+                        insertRow(session, insert, keyspace, id, attempt + 1);
                     } else {
-                        ended(keyspace, error);
+                        recordResult(keyspace, error);
                     }
                 });
     }
 
-    private void ended(KeyspaceLayout keyspace, @Nullable Throwable error) {
+    private void recordResult(KeyspaceLayout keyspace, @Nullable Throwable error) {
         inFlight.release();
         if (error != null) {
             failure.compareAndSet(null, error);
             return;
         }
-        long all = order.rows();
-        long now = rows.incrementAndGet();
-        long written = bytes.addAndGet((long) LoadOrder.ROW_BYTES * keyspace.copies());
-        if (now * 100 / all > (now - 1) * 100 / all) {
-            listener.accept(new LoadProgress(keyspace.name(), now, all, new ByteSize(written)));
+        long totalRows = spec.totalRows();
+        long loadedRows = rows.incrementAndGet();
+        long writtenBytes = bytes.addAndGet((long) DataLoadSpec.ROW_BYTES * keyspace.totalReplicas());
+        if (loadedRows * 100 / totalRows > (loadedRows - 1) * 100 / totalRows) {
+            listener.accept(new LoadProgress(keyspace.name(), loadedRows, totalRows, new ByteSize(writtenBytes)));
         }
     }
 
-    private void throwFailure() {
-        Throwable first = failure.get();
-        if (first != null) {
-            throw new LabException("Loading stopped after " + rows.get() + " rows: " + first.getMessage(), first);
+    private void throwIfFailed() {
+        Throwable firstFailure = failure.get();
+        if (firstFailure != null) {
+            throw new LabException("Loading stopped after " + rows.get() + " rows: " + firstFailure.getMessage(), firstFailure);
         }
     }
 
-    private static ByteBuffer payload(long id) {
-        byte[] payload = new byte[LoadOrder.ROW_BYTES];
+    private static ByteBuffer generatePayload(long id) {
+        byte[] payload = new byte[DataLoadSpec.ROW_BYTES];
         new SplittableRandom(id).nextBytes(payload);
         return ByteBuffer.wrap(payload);
     }

@@ -1,6 +1,6 @@
 package io.convoy.lab.cassandraclients;
 
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import java.util.List;
 
 /**
@@ -24,12 +24,12 @@ public record DropReport(long created, long done, long deferred, long refused, l
         return refused + errors;
     }
 
-    public String json() {
-        return StoredFile.json(this);
+    public String toJson() {
+        return LabFiles.toJson(this);
     }
 
     /** Returns a human-readable summary. */
-    public String text() {
+    public String describe() {
         return "Table dropper: %d tables created, %d dropped, %d changes deferred, %d refused by the server, %d errors %s"
                 .formatted(created, done, deferred, refused, errors, messages);
     }

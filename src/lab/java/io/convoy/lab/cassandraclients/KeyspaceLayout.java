@@ -10,13 +10,13 @@ public sealed interface KeyspaceLayout {
     String name();
 
     /** Returns the replication map in the syntax of {@code CREATE KEYSPACE}. */
-    String replication();
+    String replicationClause();
 
     /** Returns the number of replicas of each row across all datacenters. */
-    int copies();
+    int totalReplicas();
 
     default String createStatement() {
-        return "CREATE KEYSPACE IF NOT EXISTS " + name() + " WITH replication = " + replication();
+        return "CREATE KEYSPACE IF NOT EXISTS " + name() + " WITH replication = " + replicationClause();
     }
 
     static KeyspaceLayout inDatacenter(String name, String datacenter, int replicationFactor) {
@@ -31,14 +31,14 @@ public sealed interface KeyspaceLayout {
         }
 
         @Override
-        public String replication() {
+        public String replicationClause() {
             return replicationFactors.entrySet().stream()
                     .map(entry -> ", '" + entry.getKey() + "': " + entry.getValue())
                     .collect(Collectors.joining("", "{'class': 'NetworkTopologyStrategy'", "}"));
         }
 
         @Override
-        public int copies() {
+        public int totalReplicas() {
             return replicationFactors.values().stream()
                     .mapToInt(Integer::intValue)
                     .sum();
@@ -49,12 +49,12 @@ public sealed interface KeyspaceLayout {
     record Simple(String name, int replicationFactor) implements KeyspaceLayout {
 
         @Override
-        public String replication() {
+        public String replicationClause() {
             return "{'class': 'SimpleStrategy', 'replication_factor': " + replicationFactor + "}";
         }
 
         @Override
-        public int copies() {
+        public int totalReplicas() {
             return replicationFactor;
         }
     }

@@ -13,30 +13,30 @@ final class SwitchableClient<T> implements AutoCloseable {
     private CqlSession session;
     private T prepared;
 
-    SwitchableClient(ClientRoute route, Function<CqlSession, T> prepare) {
+    SwitchableClient(CqlClientConfig clientConfig, Function<CqlSession, T> prepare) {
         this.prepare = prepare;
-        this.session = route.connect();
+        this.session = clientConfig.connect();
         this.prepared = prepare.apply(session);
     }
 
     /** Applies a request to the current session's prepared state. No cutover can happen during the call. */
-    synchronized <R> R use(Function<T, R> request) {
+    synchronized <R> R withPrepared(Function<T, R> request) {
         return request.apply(prepared);
     }
 
     /** Sends further requests through a new session. Requests in flight complete on the old session. */
-    void cutOver(ClientRoute route) {
-        CqlSession next = route.connect();
-        T preparedNext = prepare.apply(next);
-        CqlSession last = replace(next, preparedNext);
-        last.closeAsync();
+    void cutOver(CqlClientConfig clientConfig) {
+        CqlSession newSession = clientConfig.connect();
+        T newPrepared = prepare.apply(newSession);
+        CqlSession oldSession = swapSession(newSession, newPrepared);
+        oldSession.closeAsync();
     }
 
-    private synchronized CqlSession replace(CqlSession next, T preparedNext) {
-        CqlSession last = session;
-        session = next;
-        prepared = preparedNext;
-        return last;
+    private synchronized CqlSession swapSession(CqlSession newSession, T newPrepared) {
+        CqlSession oldSession = session;
+        session = newSession;
+        prepared = newPrepared;
+        return oldSession;
     }
 
     @Override

@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.witness.ErrorTally;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -26,35 +26,35 @@ public final class TableDropper implements AutoCloseable {
 
     public static final String KEYSPACE = "scratch";
 
-    private static final int ROWS = 20;
-    private static final int TABLES_AT_ONCE = 3;
-    private static final Duration LONGEST_AGREEMENT = Duration.ofSeconds(30);
+    private static final int ROWS_PER_TABLE = 20;
+    private static final int MAX_TABLES = 3;
+    private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(30);
 
     private final SwitchableClient<CqlSession> client;
-    private final DropPermission permission;
+    private final SchemaPermitSource permitSource;
     private final Duration pause;
     private final Deque<String> tables = new ArrayDeque<>();
     private final AtomicLong created = new AtomicLong();
 
-    private final AtomicLong done = new AtomicLong();
+    private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong deferred = new AtomicLong();
     private final ErrorTally refusals = new ErrorTally();
     private final ErrorTally errors = new ErrorTally();
-    private final CountDownLatch stop = new CountDownLatch(1);
-    private int tried;
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
+    private int nextTableNumber;
 
-    private final Thread worker = new Thread(this::work, "table-dropper");
+    private final Thread worker = new Thread(this::runUntilStopped, "table-dropper");
 
-    private TableDropper(ClientRoute route, DropPermission permission, Duration pause) {
-        this.client = new SwitchableClient<>(route, session -> session);
-        this.permission = permission;
+    private TableDropper(CqlClientConfig clientConfig, SchemaPermitSource permitSource, Duration pause) {
+        this.client = new SwitchableClient<>(clientConfig, session -> session);
+        this.permitSource = permitSource;
         this.pause = pause;
         worker.setDaemon(true);
     }
 
     /** Creates the job's keyspace and lets the application role create and drop its own tables there. */
-    public static void createSchema(ClientRoute operator, KeyspaceLayout keyspace) {
-        try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
+    public static void createSchema(CqlClientConfig operator, KeyspaceLayout keyspace) {
+        try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
             session.execute(keyspace.createStatement());
             session.execute(
                     "GRANT CREATE, SELECT, MODIFY ON KEYSPACE " + keyspace.name() + " TO " + LabAccounts.APPLICATION);
@@ -62,20 +62,20 @@ public final class TableDropper implements AutoCloseable {
     }
 
     /** Starts the job in the keyspace {@link #KEYSPACE}, pausing after each table. */
-    public static TableDropper start(ClientRoute route, DropPermission permission, Duration pause) {
-        TableDropper dropper = new TableDropper(route, permission, pause);
+    public static TableDropper start(CqlClientConfig clientConfig, SchemaPermitSource permitSource, Duration pause) {
+        TableDropper dropper = new TableDropper(clientConfig, permitSource, pause);
         dropper.worker.start();
         return dropper;
     }
 
-    public void cutOver(ClientRoute route) {
-        client.cutOver(route);
+    public void cutOver(CqlClientConfig clientConfig) {
+        client.cutOver(clientConfig);
     }
 
     public DropReport report() {
         return new DropReport(
                 created.get(),
-                done.get(),
+                dropped.get(),
                 deferred.get(),
                 refusals.count(),
                 errors.count(),
@@ -83,47 +83,47 @@ public final class TableDropper implements AutoCloseable {
                         .toList());
     }
 
-    private void work() {
-        while (stop.getCount() > 0) {
+    private void runUntilStopped() {
+        while (stopSignal.getCount() > 0) {
             try {
                 createTable();
-                dropOldest();
+                dropOldestTable();
             } catch (DriverException e) {
                 errors.add(e);
             }
-            waitForNext();
+            pauseUnlessStopped();
         }
     }
 
-    private void waitForNext() {
+    private void pauseUnlessStopped() {
         try {
-            if (stop.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (stopSignal.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
             }
         } catch (InterruptedException e) {
-            stop.countDown();
+            stopSignal.countDown();
             Thread.currentThread().interrupt();
         }
     }
 
     private void createTable() {
-        if (tables.size() >= TABLES_AT_ONCE) {
+        if (tables.size() >= MAX_TABLES) {
             return;
         }
         // Every attempt uses a new name. Cassandra grants the creator the right to drop a table in a second write. If
         // that write fails, the table exists, and a retry with the same name would neither create nor grant anything.
-        String table = "scratch_" + tried++;
+        String table = "scratch_" + nextTableNumber++;
         if (!runIfPermitted(
                 table,
-                () -> execute(
+                () -> executeStatement(
                         "CREATE TABLE %s.%s (id int PRIMARY KEY, note text)".formatted(KEYSPACE, table), false))) {
             return;
         }
         created.incrementAndGet();
         tables.add(table);
-        awaitAgreement();
-        for (int row = 0; row < ROWS; row++) {
-            execute(
+        awaitSchemaAgreement();
+        for (int row = 0; row < ROWS_PER_TABLE; row++) {
+            executeStatement(
                     "INSERT INTO %s.%s (id, note) VALUES (%d, 'intermediate result')".formatted(KEYSPACE, table, row),
                     true);
         }
@@ -133,33 +133,33 @@ public final class TableDropper implements AutoCloseable {
      * Waits until all local nodes have the same schema, because a node that does not know a table yet rejects its rows.
      * The driver's own check asks only one node, which may be out of date too.
      */
-    private void awaitAgreement() {
-        Pause.until(LONGEST_AGREEMENT, () -> client.use(TableDropper::agree));
+    private void awaitSchemaAgreement() {
+        LabWaits.waitUntil(AGREEMENT_TIMEOUT, () -> client.withPrepared(TableDropper::hasSchemaAgreement));
     }
 
-    private static boolean agree(CqlSession session) {
-        SimpleStatement version =
+    private static boolean hasSchemaAgreement(CqlSession session) {
+        SimpleStatement versionQuery =
                 SimpleStatement.newInstance("SELECT schema_version FROM system.local WHERE key = 'local'");
         return session.getMetadata().getNodes().values().stream()
                         .filter(node -> node.getDistance() == NodeDistance.LOCAL && node.getOpenConnections() > 0)
-                        .flatMap(node -> session.execute(version.setNode(node)).all().stream())
+                        .flatMap(node -> session.execute(versionQuery.setNode(node)).all().stream())
                         .map(row -> row.getUuid(0))
                         .distinct()
                         .count()
                 <= 1;
     }
 
-    private void dropOldest() {
+    private void dropOldestTable() {
         if (tables.isEmpty()) {
             return;
         }
         String table = tables.element();
-        runIfPermitted(table, () -> drop(table));
+        runIfPermitted(table, () -> dropTable(table));
     }
 
     private boolean runIfPermitted(String table, Runnable change) {
-        Optional<DropPermission.Lease> lease = permission.ask(KEYSPACE, table);
-        if (lease.isEmpty()) {
+        Optional<SchemaPermitSource.SchemaPermit> permit = permitSource.requestPermit(KEYSPACE, table);
+        if (permit.isEmpty()) {
             deferred.incrementAndGet();
             return false;
         }
@@ -167,14 +167,14 @@ public final class TableDropper implements AutoCloseable {
             change.run();
             return true;
         } finally {
-            lease.get().close();
+            permit.get().close();
         }
     }
 
-    private void drop(String table) {
+    private void dropTable(String table) {
         try {
-            execute("DROP TABLE IF EXISTS %s.%s".formatted(KEYSPACE, table), true);
-            done.incrementAndGet();
+            executeStatement("DROP TABLE IF EXISTS %s.%s".formatted(KEYSPACE, table), true);
+            dropped.incrementAndGet();
             tables.remove();
         } catch (InvalidQueryException e) {
             if (!String.valueOf(e.getMessage()).startsWith("Guardrail")) {
@@ -186,20 +186,20 @@ public final class TableDropper implements AutoCloseable {
         }
     }
 
-    private void execute(String statement, boolean idempotent) {
-        SimpleStatement patient = SimpleStatement.newInstance(statement)
-                .setTimeout(ClientRoute.SCHEMA_LIMIT)
+    private void executeStatement(String statement, boolean idempotent) {
+        SimpleStatement statementWithTimeout = SimpleStatement.newInstance(statement)
+                .setTimeout(CqlClientConfig.SCHEMA_TIMEOUT)
                 .setIdempotent(idempotent);
-        client.use(session -> session.execute(patient));
+        client.withPrepared(session -> session.execute(statementWithTimeout));
     }
 
     /** Stops the job after the request in flight. */
     public void stop() {
-        stop.countDown();
+        stopSignal.countDown();
         try {
             worker.join(TimeUnit.SECONDS.toMillis(60));
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 

@@ -11,11 +11,11 @@ public final class ArgumentFile {
 
     private ArgumentFile() {}
 
-    public static String of(List<String> arguments) {
-        return arguments.stream().map(ArgumentFile::quoted).collect(Collectors.joining("\n", "", "\n"));
+    public static String format(List<String> arguments) {
+        return arguments.stream().map(ArgumentFile::quote).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static String quoted(String argument) {
+    private static String quote(String argument) {
         return '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -22,72 +22,72 @@ import java.util.stream.Stream;
  */
 public final class LoopbackAddresses {
 
-    private static final int FIRST_CLUSTER = 20;
-    private static final int CLUSTERS = 200;
-    private static final int LAST = 254;
-    private static final int CONNECT_LIMIT_MILLIS = 1_000;
+    private static final int FIRST_CLUSTER_OCTET = 20;
+    private static final int MAX_CLUSTERS = 200;
+    private static final int MAX_OCTET = 254;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d{1,3}){3}");
 
-    private final List<NodeDescription> known;
+    private final List<NodeDescription> knownNodes;
 
     /**
      * Creates an allocator that avoids the addresses of the given nodes, which may belong to any cluster of the lab.
      */
-    public LoopbackAddresses(Collection<NodeDescription> known) {
-        this.known = List.copyOf(known);
+    public LoopbackAddresses(Collection<NodeDescription> knownNodes) {
+        this.knownNodes = List.copyOf(knownNodes);
     }
 
     /** Returns the first free address in the datacenter's address block. The result is deterministic. */
-    public String assign(String cluster, String datacenter, Collection<String> contacts) {
+    public String assignAddress(String cluster, String datacenter, Collection<String> contactPoints) {
         List<String> seeds =
-                contacts.stream().filter(LOOPBACK.asMatchPredicate()).toList();
-        int clusterBlock = clusterBlock(cluster, seeds);
-        String prefix = "127." + clusterBlock + "." + datacenterBlock(cluster, datacenter, seeds) + ".";
-        Set<String> taken = Stream.concat(known.stream().map(NodeDescription::address), seeds.stream())
+                contactPoints.stream().filter(LOOPBACK.asMatchPredicate()).toList();
+        int clusterOctet = chooseClusterOctet(cluster, seeds);
+        String prefix = "127." + clusterOctet + "." + chooseDatacenterOctet(cluster, datacenter, seeds) + ".";
+        Set<String> taken = Stream.concat(knownNodes.stream().map(NodeDescription::address), seeds.stream())
                 .collect(Collectors.toSet());
-        return first(1, LAST, n -> !taken.contains(prefix + n))
+        return findFirstFree(1, MAX_OCTET, n -> !taken.contains(prefix + n))
                 .map(n -> prefix + n)
                 .orElseThrow(() -> new LabException("No address is free in " + prefix + "0"));
     }
 
-    private int clusterBlock(String cluster, Collection<String> seeds) {
-        Optional<Integer> own = Stream.concat(inCluster(cluster).map(NodeDescription::address), seeds.stream())
-                .map(address -> part(address, 1))
+    private int chooseClusterOctet(String cluster, Collection<String> seeds) {
+        Optional<Integer> existingOctet = Stream.concat(nodesInCluster(cluster).map(NodeDescription::address), seeds.stream())
+                .map(address -> parseOctet(address, 1))
                 .findFirst();
-        if (own.isPresent()) {
-            return own.get();
+        if (existingOctet.isPresent()) {
+            return existingOctet.get();
         }
-        Set<Integer> taken = known.stream().map(node -> part(node.address(), 1)).collect(Collectors.toSet());
-        int start = Math.floorMod(cluster.hashCode(), CLUSTERS);
-        return first(start, start + CLUSTERS - 1, k -> !taken.contains(FIRST_CLUSTER + k % CLUSTERS))
-                .map(k -> FIRST_CLUSTER + k % CLUSTERS)
+        Set<Integer> taken = knownNodes.stream().map(node -> parseOctet(node.address(), 1)).collect(Collectors.toSet());
+        int start = Math.floorMod(cluster.hashCode(), MAX_CLUSTERS);
+        return findFirstFree(start, start + MAX_CLUSTERS - 1, k -> !taken.contains(FIRST_CLUSTER_OCTET + k % MAX_CLUSTERS))
+                .map(k -> FIRST_CLUSTER_OCTET + k % MAX_CLUSTERS)
                 .orElseThrow(() -> new LabException("No block of addresses is free for " + cluster));
     }
 
-    private int datacenterBlock(String cluster, String datacenter, Collection<String> seeds) {
-        Optional<Integer> own = inCluster(cluster)
+    private int chooseDatacenterOctet(String cluster, String datacenter, Collection<String> seeds) {
+        Optional<Integer> existingOctet = nodesInCluster(cluster)
                 .filter(node -> node.datacenter().equals(datacenter))
-                .map(node -> part(node.address(), 2))
+                .map(node -> parseOctet(node.address(), 2))
                 .findFirst();
-        if (own.isPresent()) {
-            return own.get();
+        if (existingOctet.isPresent()) {
+            return existingOctet.get();
         }
-        Set<Integer> taken = Stream.concat(inCluster(cluster).map(NodeDescription::address), seeds.stream())
-                .map(address -> part(address, 2))
+        Set<Integer> taken = Stream.concat(nodesInCluster(cluster).map(NodeDescription::address), seeds.stream())
+                .map(address -> parseOctet(address, 2))
                 .collect(Collectors.toSet());
-        return first(1, LAST, d -> !taken.contains(d))
+        return findFirstFree(1, MAX_OCTET, d -> !taken.contains(d))
                 .orElseThrow(() -> new LabException("No block of addresses is free for " + datacenter));
     }
 
-    private Stream<NodeDescription> inCluster(String cluster) {
-        return known.stream().filter(node -> node.cluster().equals(cluster));
+    private Stream<NodeDescription> nodesInCluster(String cluster) {
+        return knownNodes.stream().filter(node -> node.cluster().equals(cluster));
     }
 
-    private static Optional<Integer> first(int from, int to, Predicate<Integer> free) {
-        return IntStream.rangeClosed(from, to).boxed().filter(free).findFirst();
+    private static Optional<Integer> findFirstFree(int from, int to, Predicate<Integer> isFree) {
+        return IntStream.rangeClosed(from, to).boxed().filter(isFree).findFirst();
     }
 
-    private static int part(String address, int index) {
+    private static int parseOctet(String address, int index) {
         return Integer.parseInt(address.split("\\.", -1)[index]);
     }
 
@@ -111,9 +111,9 @@ public final class LoopbackAddresses {
     }
 
     /** Returns whether the endpoint accepts TCP connections. */
-    public static boolean answers(Endpoint endpoint) {
+    public static boolean isListening(Endpoint endpoint) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_LIMIT_MILLIS);
+            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_TIMEOUT_MILLIS);
             return true;
         } catch (IOException e) {
             return false;
@@ -121,8 +121,8 @@ public final class LoopbackAddresses {
     }
 
     /** Returns a status message while the endpoint does not accept connections, and empty once it does. */
-    public static Optional<String> unanswered(Endpoint endpoint) {
-        return answers(endpoint)
+    public static Optional<String> describeIfNotListening(Endpoint endpoint) {
+        return isListening(endpoint)
                 ? Optional.empty()
                 : Optional.of("Process runs, its port " + endpoint.port() + " does not answer yet");
     }
@@ -138,8 +138,8 @@ public final class LoopbackAddresses {
     }
 
     /** Returns an address on which all given ports are free, for a server that belongs to no lab cluster. */
-    public static String anyFree(List<Integer> ports) {
-        return IntStream.rangeClosed(1, LAST)
+    public static String findFreeAddress(List<Integer> ports) {
+        return IntStream.rangeClosed(1, MAX_OCTET)
                 .mapToObj(n -> "127.254.254." + n)
                 .filter(address -> ports.stream().allMatch(port -> isFree(address, port)))
                 .findFirst()

@@ -43,7 +43,7 @@ public record NodeDescription(
     }
 
     /** Returns a provisioning order for this node with the given settings. */
-    public NodeOrder toOrder(Map<String, String> ordered) {
+    public NodeOrder toOrder(Map<String, String> orderSettings) {
         return new NodeOrder(
                 new ClusterName(cluster),
                 node,
@@ -51,7 +51,7 @@ public record NodeDescription(
                 Optional.of(address),
                 software,
                 version,
-                ordered);
+                orderSettings);
     }
 
     public static NodeDescription of(NodeOrder order, String address) {

@@ -19,8 +19,8 @@ public record RecordedProcess(long pid, long startedAtMillis) {
     private static final long TOLERANCE_MILLIS = 2_000;
 
     static RecordedProcess of(ProcessHandle process) {
-        Instant started = process.info().startInstant().orElse(Instant.EPOCH);
-        return new RecordedProcess(process.pid(), started.toEpochMilli());
+        Instant startTime = process.info().startInstant().orElse(Instant.EPOCH);
+        return new RecordedProcess(process.pid(), startTime.toEpochMilli());
     }
 
     public static RecordedProcess current() {
@@ -28,24 +28,24 @@ public record RecordedProcess(long pid, long startedAtMillis) {
     }
 
     public boolean isAlive() {
-        return find().isPresent();
+        return findHandle().isPresent();
     }
 
     /** Returns a handle to this process if it is still running. */
-    public Optional<ProcessHandle> find() {
-        return living(pid).filter(this::isTheSame);
+    public Optional<ProcessHandle> findHandle() {
+        return findLiveProcess(pid).filter(this::hasSameStartTime);
     }
 
-    private boolean isTheSame(ProcessHandle process) {
+    private boolean hasSameStartTime(ProcessHandle process) {
         return Math.abs(of(process).startedAtMillis() - startedAtMillis) <= TOLERANCE_MILLIS;
     }
 
     /** Returns the process with the given pid if it is running or suspended. A zombie process does not count. */
-    static Optional<ProcessHandle> living(long pid) {
-        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> !isUncollected(pid));
+    static Optional<ProcessHandle> findLiveProcess(long pid) {
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> !isZombie(pid));
     }
 
-    private static boolean isUncollected(long pid) {
+    private static boolean isZombie(long pid) {
         Path process = Path.of("/proc", Long.toString(pid));
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
             String status = Files.readString(process.resolve("stat"));

@@ -3,9 +3,9 @@ package io.convoy.lab.k8ssandra;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.kubernetes.KubernetesApi;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.Collection;
 import java.util.Map;
 
@@ -15,14 +15,14 @@ import java.util.Map;
  */
 final class DatacenterDecommission {
 
-    private static final String PROGRESS = "decommissionProgress";
+    private static final String PROGRESS_FIELD = "decommissionProgress";
 
-    private final KubernetesApi api;
-    private final Rings rings;
+    private final LabKubernetesClient api;
+    private final RingAdminSessions ringSessions;
 
-    DatacenterDecommission(KubernetesApi api, Rings rings) {
+    DatacenterDecommission(LabKubernetesClient api, RingAdminSessions ringSessions) {
         this.api = api;
-        this.rings = rings;
+        this.ringSessions = ringSessions;
     }
 
     /**
@@ -32,38 +32,38 @@ final class DatacenterDecommission {
      * @param datacenterStatuses the datacenter section of the cluster's status, which this method updates
      * @return false if no datacenter is left to decommission
      */
-    boolean isUnderway(KubernetesObject cluster, Collection<KubernetesObject> unnamed, ObjectNode shown) {
-        for (KubernetesObject datacenter : unnamed) {
-            if (datacenter.isEnding()) {
-                shown.withObject("/" + datacenter.name()).put(PROGRESS, "Decommissioning");
-                Finalizers.remove(api, ResourceKind.CASSANDRA_DATACENTER, datacenter, Names.CLUSTER_FINALIZER);
+    boolean advanceDecommission(KubernetesObject cluster, Collection<KubernetesObject> removedDatacenters, ObjectNode datacenterStatuses) {
+        for (KubernetesObject datacenter : removedDatacenters) {
+            if (datacenter.isBeingDeleted()) {
+                datacenterStatuses.withObject("/" + datacenter.name()).put(PROGRESS_FIELD, "Decommissioning");
+                Finalizers.remove(api, LabResourceKind.CASSANDRA_DATACENTER, datacenter, K8ssandraNames.CLUSTER_FINALIZER);
             } else {
-                shown.withObject("/" + datacenter.name()).put(PROGRESS, "UpdatingReplication");
-                requireEmpty(cluster, datacenter);
-                end(datacenter);
+                datacenterStatuses.withObject("/" + datacenter.name()).put(PROGRESS_FIELD, "UpdatingReplication");
+                requireNoUserReplicas(cluster, datacenter);
+                deleteWithDecommission(datacenter);
             }
             return true;
         }
         return false;
     }
 
-    private void requireEmpty(KubernetesObject cluster, KubernetesObject datacenter) {
+    private void requireNoUserReplicas(KubernetesObject cluster, KubernetesObject datacenter) {
         String name = datacenter.status().path("datacenterName").asText(datacenter.name());
         Map<String, Map<String, Integer>> replication =
-                rings.ask(ClusterOperator.ring(cluster), administrator -> administrator.replication());
+                ringSessions.queryAsSuperuser(K8ssandraClusterReconciler.ringNameOf(cluster), administrator -> administrator.readReplication());
         replication.forEach((keyspace, factors) -> {
-            if (SystemReplication.isOfUsers(keyspace) && factors.containsKey(name)) {
+            if (SystemReplication.isUserKeyspace(keyspace) && factors.containsKey(name)) {
                 throw new LabException("cannot decommission DC " + datacenter.name() + ": keyspace " + keyspace
                         + " still has replicas on it");
             }
         });
     }
 
-    private void end(KubernetesObject datacenter) {
-        String path = ResourceKind.CASSANDRA_DATACENTER.at(datacenter.namespace(), datacenter.name());
+    private void deleteWithDecommission(KubernetesObject datacenter) {
+        String path = LabResourceKind.CASSANDRA_DATACENTER.objectPath(datacenter.namespace(), datacenter.name());
         ObjectNode change = JsonNodeFactory.instance.objectNode();
-        change.putObject("metadata").putObject("annotations").put(Names.DECOMMISSION_ON_DELETE, "true");
-        api.merge(path, change);
+        change.putObject("metadata").putObject("annotations").put(K8ssandraNames.DECOMMISSION_ON_DELETE, "true");
+        api.mergePatch(path, change);
         api.delete(path);
     }
 }

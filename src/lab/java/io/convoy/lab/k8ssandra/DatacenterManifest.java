@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class DatacenterManifest {
 
-    private static final List<String> SAME_IN_BOTH = List.of(
+    private static final List<String> COPIED_FIELDS = List.of(
             "serverVersion",
             "serverImage",
             "storageConfig",
@@ -45,22 +45,22 @@ final class DatacenterManifest {
 
     /** Returns the datacenter's name in Cassandra, which may differ from the resource name. */
     String cassandraName() {
-        return chosen("datacenterName").asText(name());
+        return resolveField("datacenterName").asText(name());
     }
 
-    private JsonNode chosen(String field) {
-        JsonNode own = template.path(field);
-        return own.isMissingNode() ? cluster.spec().path("cassandra").path(field) : own;
+    private JsonNode resolveField(String field) {
+        JsonNode datacenterValue = template.path(field);
+        return datacenterValue.isMissingNode() ? cluster.spec().path("cassandra").path(field) : datacenterValue;
     }
 
-    static String clusterName(KubernetesObject cluster) {
+    static String clusterNameOf(KubernetesObject cluster) {
         return cluster.spec().at("/cassandra/clusterName").asText(cluster.name());
     }
 
-    static String superuserSecret(KubernetesObject cluster) {
+    static String superuserSecretNameOf(KubernetesObject cluster) {
         return cluster.spec()
                 .at("/cassandra/superuserSecretRef/name")
-                .asText(Names.cleaned(clusterName(cluster)) + "-superuser");
+                .asText(K8ssandraNames.toKubernetesName(clusterNameOf(cluster)) + "-superuser");
     }
 
     /**
@@ -69,48 +69,48 @@ final class DatacenterManifest {
      * @param isFirst whether this is the cluster's first datacenter, the only one in which the operator creates the
      *     superuser
      */
-    ObjectNode object(boolean first, List<String> seeds) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
-        object.put("apiVersion", "cassandra.datastax.com/v1beta1").put("kind", "CassandraDatacenter");
-        ObjectNode spec = spec(seeds);
-        ObjectNode metadata = object.putObject("metadata").put("name", name()).put("namespace", namespace());
-        metadata.putArray("finalizers").add(Names.CLUSTER_FINALIZER);
+    ObjectNode buildResource(boolean isFirst, List<String> seeds) {
+        ObjectNode resource = JsonNodeFactory.instance.objectNode();
+        resource.put("apiVersion", "cassandra.datastax.com/v1beta1").put("kind", "CassandraDatacenter");
+        ObjectNode spec = buildSpec(seeds);
+        ObjectNode metadata = resource.putObject("metadata").put("name", name()).put("namespace", namespace());
+        metadata.putArray("finalizers").add(K8ssandraNames.CLUSTER_FINALIZER);
         metadata.putObject("labels")
-                .put(Names.CLUSTER_LABEL, cluster.name())
-                .put(Names.CLUSTER_NAMESPACE_LABEL, cluster.namespace())
+                .put(K8ssandraNames.CLUSTER_LABEL, cluster.name())
+                .put(K8ssandraNames.CLUSTER_NAMESPACE_LABEL, cluster.namespace())
                 .put("app.kubernetes.io/managed-by", "k8ssandra-operator");
         ObjectNode annotations = metadata.putObject("annotations");
-        if (template.at("/metadata/annotations") instanceof ObjectNode own) {
-            annotations.setAll(own);
+        if (template.at("/metadata/annotations") instanceof ObjectNode templateAnnotations) {
+            annotations.setAll(templateAnnotations);
         }
-        if (!first) {
-            annotations.put(Names.SKIP_USER_CREATION, "true");
+        if (!isFirst) {
+            annotations.put(K8ssandraNames.SKIP_USER_CREATION, "true");
         }
-        annotations.put(Names.RESOURCE_HASH, Digest.of(spec.toString()).brief());
-        object.set("spec", spec);
-        return object;
+        annotations.put(K8ssandraNames.RESOURCE_HASH, Digest.of(spec.toString()).brief());
+        resource.set("spec", spec);
+        return resource;
     }
 
-    private ObjectNode spec(List<String> seeds) {
+    private ObjectNode buildSpec(List<String> seeds) {
         ObjectNode spec = JsonNodeFactory.instance
                 .objectNode()
-                .put("clusterName", clusterName(cluster))
+                .put("clusterName", clusterNameOf(cluster))
                 .put("serverType", cluster.spec().at("/cassandra/serverType").asText("cassandra"))
                 .put("size", template.path("size").asInt())
                 .put("stopped", template.path("stopped").asBoolean())
-                .put("superuserSecretName", superuserSecret(cluster));
-        for (String field : SAME_IN_BOTH) {
-            JsonNode value = chosen(field);
+                .put("superuserSecretName", superuserSecretNameOf(cluster));
+        for (String field : COPIED_FIELDS) {
+            JsonNode value = resolveField(field);
             if (!value.isMissingNode()) {
                 spec.set(field, value);
             }
         }
         ObjectNode yaml = spec.putObject("config").putObject("cassandra-yaml");
-        for (JsonNode given : List.of(cluster.spec().path("cassandra"), template)) {
-            if (given.at("/config/cassandraYaml") instanceof ObjectNode keys) {
+        for (JsonNode section : List.of(cluster.spec().path("cassandra"), template)) {
+            if (section.at("/config/cassandraYaml") instanceof ObjectNode keys) {
                 yaml.setAll(keys);
             }
-            if (given.at("/config/jvmOptions/additionalOptions") instanceof ArrayNode options) {
+            if (section.at("/config/jvmOptions/additionalOptions") instanceof ArrayNode options) {
                 spec.withObject("/config/cassandra-env-sh").set("additional-jvm-opts", options);
             }
         }

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.cassandraclients.ClusterAdministrator;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.kubernetes.KubernetesApi;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,69 +24,69 @@ final class DatacenterRebuild {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final KubernetesApi api;
-    private final Rings rings;
+    private final LabKubernetesClient api;
+    private final RingAdminSessions ringSessions;
 
-    DatacenterRebuild(KubernetesApi api, Rings rings) {
+    DatacenterRebuild(LabKubernetesClient api, RingAdminSessions ringSessions) {
         this.api = api;
-        this.rings = rings;
+        this.ringSessions = ringSessions;
     }
 
     /** Annotates the cluster with the name of the datacenter that is being added. */
-    void announce(KubernetesObject cluster, DatacenterManifest datacenter) {
-        annotate(cluster, datacenter.name());
+    void markForRebuild(KubernetesObject cluster, DatacenterManifest datacenter) {
+        setRebuildAnnotation(cluster, datacenter.name());
     }
 
-    private void annotate(KubernetesObject cluster, @Nullable String datacenter) {
+    private void setRebuildAnnotation(KubernetesObject cluster, @Nullable String datacenter) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
-        change.putObject("metadata").putObject("annotations").put(Names.REBUILD_DATACENTER, datacenter);
+        change.putObject("metadata").putObject("annotations").put(K8ssandraNames.REBUILD_DATACENTER, datacenter);
         cluster.json()
-                .setAll(api.merge(ResourceKind.K8SSANDRA_CLUSTER.at(cluster.namespace(), cluster.name()), change));
+                .setAll(api.mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath(cluster.namespace(), cluster.name()), change));
     }
 
     /**
      * Performs the next rebuild step for a datacenter, and returns true once nothing is left to do. A rebuild counts as
      * finished even if it failed on every node.
      */
-    boolean isDone(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> ready) {
-        if (!cluster.annotation(Names.REBUILD_DATACENTER).equals(Optional.of(datacenter.name()))) {
+    boolean advanceRebuild(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> readySizes) {
+        if (!cluster.annotation(K8ssandraNames.REBUILD_DATACENTER).equals(Optional.of(datacenter.name()))) {
             return true;
         }
-        cluster.annotation(Names.DATACENTER_REPLICATION)
-                .map(DatacenterRebuild::read)
+        cluster.annotation(K8ssandraNames.DATACENTER_REPLICATION)
+                .map(DatacenterRebuild::parseReplication)
                 .map(replication -> replication.path(datacenter.cassandraName()))
                 .filter(JsonNode::isObject)
-                .ifPresent(factors -> rings.change(
-                        ClusterOperator.ring(cluster),
-                        administrator -> replicate(administrator, datacenter.cassandraName(), factors)));
+                .ifPresent(factors -> ringSessions.runAsSuperuser(
+                        K8ssandraClusterReconciler.ringNameOf(cluster),
+                        administrator -> addUserReplicas(administrator, datacenter.cassandraName(), factors)));
         Optional<KubernetesObject> task = api.get(taskPath(datacenter)).map(KubernetesObject::new);
         if (task.isEmpty()) {
             api.create(
-                    ResourceKind.CASSANDRA_TASK.in(datacenter.namespace()),
-                    task(
+                    LabResourceKind.CASSANDRA_TASK.namespacePath(datacenter.namespace()),
+                    buildTask(
                             datacenter,
-                            source(cluster, datacenter, ready),
-                            ready.getOrDefault(datacenter.cassandraName(), 0)));
+                            chooseSource(cluster, datacenter, readySizes),
+                            readySizes.getOrDefault(datacenter.cassandraName(), 0)));
             return false;
         }
-        int ended = task.get().status().path("succeeded").asInt()
+        int finishedPods = task.get().status().path("succeeded").asInt()
                 + task.get().status().path("failed").asInt();
-        if (!task.get().label(Names.REBUILD_NODES).equals(Optional.of(Integer.toString(ended)))) {
+        if (!task.get().label(K8ssandraNames.REBUILD_NODES).equals(Optional.of(Integer.toString(finishedPods)))) {
             return false;
         }
-        annotate(cluster, null);
+        setRebuildAnnotation(cluster, null);
         return true;
     }
 
     private static String taskPath(DatacenterManifest datacenter) {
-        return ResourceKind.CASSANDRA_TASK.at(datacenter.namespace(), datacenter.name() + "-rebuild");
+        return LabResourceKind.CASSANDRA_TASK.objectPath(datacenter.namespace(), datacenter.name() + "-rebuild");
     }
 
-    private static JsonNode read(String replication) {
+    private static JsonNode parseReplication(String replication) {
         try {
             return JSON.readTree(replication);
         } catch (JsonProcessingException e) {
-            throw new LabException(Names.DATACENTER_REPLICATION + " is no JSON: " + e.getOriginalMessage(), e);
+            throw new LabException(K8ssandraNames.DATACENTER_REPLICATION + " is no JSON: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -94,21 +94,21 @@ final class DatacenterRebuild {
      * Adds the datacenter to the replication of the user keyspaces. The annotation must list every user keyspace, and a
      * factor of zero skips one.
      */
-    private static void replicate(ClusterAdministrator administrator, String datacenter, JsonNode factors) {
-        Map<String, Map<String, Integer>> found = new TreeMap<>(administrator.replication());
-        found.keySet().removeIf(keyspace -> !SystemReplication.isOfUsers(keyspace));
-        TreeSet<String> unnamed = new TreeSet<>(found.keySet());
-        factors.fieldNames().forEachRemaining(unnamed::remove);
-        if (!unnamed.isEmpty()) {
-            throw new LabException("the " + Names.DATACENTER_REPLICATION + " annotation must include the keyspaces "
-                    + unnamed + " for datacenter " + datacenter);
+    private static void addUserReplicas(ClusterAdministrator administrator, String datacenter, JsonNode factors) {
+        Map<String, Map<String, Integer>> userKeyspaces = new TreeMap<>(administrator.readReplication());
+        userKeyspaces.keySet().removeIf(keyspace -> !SystemReplication.isUserKeyspace(keyspace));
+        TreeSet<String> unlistedKeyspaces = new TreeSet<>(userKeyspaces.keySet());
+        factors.fieldNames().forEachRemaining(unlistedKeyspaces::remove);
+        if (!unlistedKeyspaces.isEmpty()) {
+            throw new LabException("the " + K8ssandraNames.DATACENTER_REPLICATION + " annotation must include the keyspaces "
+                    + unlistedKeyspaces + " for datacenter " + datacenter);
         }
-        found.forEach((keyspace, known) -> {
-            int copies = factors.path(keyspace).asInt();
-            if (copies > 0 && !known.containsKey(datacenter)) {
-                Map<String, Integer> all = new TreeMap<>(known);
-                all.put(datacenter, copies);
-                administrator.replicate(keyspace, all);
+        userKeyspaces.forEach((keyspace, currentFactors) -> {
+            int replicas = factors.path(keyspace).asInt();
+            if (replicas > 0 && !currentFactors.containsKey(datacenter)) {
+                Map<String, Integer> newFactors = new TreeMap<>(currentFactors);
+                newFactors.put(datacenter, replicas);
+                administrator.setReplication(keyspace, newFactors);
             }
         });
     }
@@ -117,31 +117,31 @@ final class DatacenterRebuild {
      * Returns the configured source datacenter if it is ready, or else the first other ready datacenter. An external
      * datacenter is never chosen.
      */
-    private static String source(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> ready) {
-        String named = cluster.spec()
+    private static String chooseSource(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> readySizes) {
+        String configuredSource = cluster.spec()
                 .at("/cassandra/rebuild/sourceDc")
-                .asText(cluster.annotation(Names.REBUILD_SOURCE).orElse(""));
-        if (ready.containsKey(named)) {
-            return named;
+                .asText(cluster.annotation(K8ssandraNames.REBUILD_SOURCE).orElse(""));
+        if (readySizes.containsKey(configuredSource)) {
+            return configuredSource;
         }
         for (JsonNode template : cluster.spec().at("/cassandra/datacenters")) {
             String candidate = new DatacenterManifest(cluster, template).cassandraName();
-            if (ready.containsKey(candidate) && !candidate.equals(datacenter.cassandraName())) {
+            if (readySizes.containsKey(candidate) && !candidate.equals(datacenter.cassandraName())) {
                 return candidate;
             }
         }
         throw new LabException("There is no ready datacenter to rebuild " + datacenter.name() + " from");
     }
 
-    private static ObjectNode task(DatacenterManifest datacenter, String source, int nodes) {
+    private static ObjectNode buildTask(DatacenterManifest datacenter, String source, int nodeCount) {
         String name = datacenter.name() + "-rebuild";
         ObjectNode task = JsonNodeFactory.instance.objectNode();
         task.put("apiVersion", "control.k8ssandra.io/v1alpha1").put("kind", "CassandraTask");
         task.putObject("metadata")
                 .put("name", name)
                 .putObject("labels")
-                .put(Names.REBUILD_NODES, Integer.toString(nodes));
-        ObjectNode spec = task.putObject("spec").put("scheduledTime", Conditions.now());
+                .put(K8ssandraNames.REBUILD_NODES, Integer.toString(nodeCount));
+        ObjectNode spec = task.putObject("spec").put("scheduledTime", StatusConditions.currentTimestamp());
         spec.putObject("datacenter").put("name", datacenter.name()).put("namespace", datacenter.namespace());
         spec.putArray("jobs")
                 .addObject()

@@ -1,12 +1,12 @@
 package io.convoy.lab.k8ssandra;
 
-import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.management.ManagementClient;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabNode;
-import io.convoy.lab.servers.CassandraLook;
+import io.convoy.lab.servers.LabCassandraProbe;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
 import java.util.HashMap;
@@ -20,80 +20,80 @@ import java.util.Optional;
  */
 final class DatacenterRemoval {
 
-    private final KubernetesCluster cluster;
+    private final LabKubernetesCluster cluster;
     private final Lab lab;
     private final Provisioner provisioner;
-    private final PodKeeper pods;
-    private final Map<String, String> decommissions = new HashMap<>();
+    private final PodReconciler pods;
+    private final Map<String, String> decommissionJobsByAddress = new HashMap<>();
 
-    DatacenterRemoval(KubernetesCluster cluster, Lab lab) {
+    DatacenterRemoval(LabKubernetesCluster cluster, Lab lab) {
         this.cluster = cluster;
         this.lab = lab;
         this.provisioner = lab.provisioner();
-        this.pods = new PodKeeper(cluster.api());
+        this.pods = new PodReconciler(cluster.api());
     }
 
     /** Performs the next step of the datacenter's deletion. */
     void reconcile(KubernetesObject resource) {
-        if (!resource.hasFinalizer(Names.DATACENTER_FINALIZER)) {
+        if (!resource.hasFinalizer(K8ssandraNames.DATACENTER_FINALIZER)) {
             return;
         }
-        DatacenterWish wish = new DatacenterWish(cluster.context(), resource);
-        List<CassandraPod> all = wish.pods(List.of());
-        if (resource.annotation(Names.DECOMMISSION_ON_DELETE).isPresent()
-                && hasOthers(wish)
-                && !areDecommissioned(wish, all)) {
+        CassandraDatacenterSpec spec = new CassandraDatacenterSpec(cluster.context(), resource);
+        List<CassandraPod> allPods = spec.listPods(List.of());
+        if (resource.annotation(K8ssandraNames.DECOMMISSION_ON_DELETE).isPresent()
+                && hasOtherDatacenters(spec)
+                && !decommissionNodes(spec, allPods)) {
             return;
         }
-        boolean keep = resource.annotation(Names.DELETE_VOLUMES).equals(Optional.of("false"));
-        if (all.stream().filter(pod -> !isGone(pod, keep)).count() == 0) {
-            pods.clear(wish, keep);
-            Finalizers.remove(cluster.api(), ResourceKind.CASSANDRA_DATACENTER, resource, Names.DATACENTER_FINALIZER);
+        boolean keepVolumes = resource.annotation(K8ssandraNames.DELETE_VOLUMES).equals(Optional.of("false"));
+        if (allPods.stream().filter(pod -> !shutDownPod(pod, keepVolumes)).count() == 0) {
+            pods.deletePods(spec, keepVolumes);
+            Finalizers.remove(cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
         }
     }
 
-    private boolean hasOthers(DatacenterWish wish) {
+    private boolean hasOtherDatacenters(CassandraDatacenterSpec spec) {
         return lab.directory().nodes().stream()
                 .filter(LabNode::isRunning)
                 .map(LabNode::description)
-                .anyMatch(node -> node.cluster().equals(wish.ring().value())
-                        && !node.datacenter().equals(wish.datacenter()));
+                .anyMatch(node -> node.cluster().equals(spec.ringName().value())
+                        && !node.datacenter().equals(spec.datacenterName()));
     }
 
     /**
      * Decommissions one node at a time, starting with the last, and returns true once all have left. A node that does
      * not leave blocks the others.
      */
-    private boolean areDecommissioned(DatacenterWish wish, List<CassandraPod> all) {
-        for (int number = all.size() - 1; number >= 0; number--) {
+    private boolean decommissionNodes(CassandraDatacenterSpec spec, List<CassandraPod> allPods) {
+        for (int index = allPods.size() - 1; index >= 0; index--) {
             Optional<LabNode> node = lab.directory()
-                    .node(wish.ring().value(), all.get(number).order().node());
-            if (node.filter(LabNode::isRunning).isPresent() && !isDecommissioned(node.get())) {
+                    .findNode(spec.ringName().value(), allPods.get(index).order().node());
+            if (node.filter(LabNode::isRunning).isPresent() && !decommissionNode(node.get())) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean isDecommissioned(LabNode node) {
-        if (new CassandraLook(node.address())
-                .operationMode()
+    private boolean decommissionNode(LabNode node) {
+        if (new LabCassandraProbe(node.address())
+                .readOperationMode()
                 .filter("DECOMMISSIONED"::equals)
                 .isPresent()) {
             return true;
         }
-        ManagementClient pod = new ManagementClient(node.address());
-        boolean waiting = Optional.ofNullable(decommissions.get(node.address()))
-                .flatMap(pod::job)
+        ManagementClient client = new ManagementClient(node.address());
+        boolean waiting = Optional.ofNullable(decommissionJobsByAddress.get(node.address()))
+                .flatMap(client::findJob)
                 .filter(job -> job.path("status").asText().equals("WAITING"))
                 .isPresent();
         if (!waiting) {
-            decommissions.put(node.address(), pod.decommission());
+            decommissionJobsByAddress.put(node.address(), client.startDecommission());
         }
         return false;
     }
 
-    private boolean isGone(CassandraPod pod, boolean keepData) {
+    private boolean shutDownPod(CassandraPod pod, boolean keepData) {
         ProvisionState state = keepData ? provisioner.stop(pod.order()) : provisioner.retire(pod.order());
         return state instanceof ProvisionState.Absent || state instanceof ProvisionState.Stopped;
     }

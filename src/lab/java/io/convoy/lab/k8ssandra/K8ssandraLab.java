@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.ClusterName;
-import io.convoy.lab.cassandraclients.ClientRoute;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.kubernetes.GrantedRoles;
-import io.convoy.lab.kubernetes.KubernetesApi;
-import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.kubernetes.RbacRoleInstaller;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.Lab;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 public final class K8ssandraLab implements AutoCloseable {
 
     private static final String NAMESPACE = "shop";
-    private static final Duration LONGEST_START = Duration.ofMinutes(10);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final String RESOURCE = """
+    private static final String CLUSTER_TEMPLATE = """
             apiVersion: k8ssandra.io/v1alpha1
             kind: K8ssandraCluster
             metadata: {name: shop, namespace: shop}
@@ -58,24 +58,24 @@ public final class K8ssandraLab implements AutoCloseable {
     public static K8ssandraLab start(Path directory, Lab lab) {
         KubernetesLab servers = KubernetesLab.start(directory);
         K8ssandraLab kubernetes = new K8ssandraLab(servers, LabOperators.start(servers, lab));
-        Stream.of(servers.oldCluster(), servers.newCluster()).forEach(K8ssandraLab::furnish);
+        Stream.of(servers.oldCluster(), servers.newCluster()).forEach(K8ssandraLab::prepareNamespace);
         return kubernetes;
     }
 
-    private Stream<KubernetesApi> apis() {
-        return Stream.of(old(), servers.newCluster().api());
+    private Stream<LabKubernetesClient> apis() {
+        return Stream.of(oldApi(), servers.newCluster().api());
     }
 
-    private static void furnish(KubernetesCluster cluster) {
-        KubernetesApi api = cluster.api();
-        api.createIfAbsent(ResourceKind.NAMESPACE.everywhere(), named(NAMESPACE));
-        ObjectNode storage = named("standard");
-        storage.put("provisioner", "example.com/none");
-        api.createIfAbsent(ResourceKind.STORAGE_CLASS.everywhere(), storage);
-        GrantedRoles.give(cluster, NAMESPACE);
+    private static void prepareNamespace(LabKubernetesCluster cluster) {
+        LabKubernetesClient api = cluster.api();
+        api.createIfAbsent(LabResourceKind.NAMESPACE.collectionPath(), newObjectNamed(NAMESPACE));
+        ObjectNode storageClass = newObjectNamed("standard");
+        storageClass.put("provisioner", "example.com/none");
+        api.createIfAbsent(LabResourceKind.STORAGE_CLASS.collectionPath(), storageClass);
+        RbacRoleInstaller.installRoles(cluster, NAMESPACE);
     }
 
-    private static ObjectNode named(String name) {
+    private static ObjectNode newObjectNamed(String name) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.putObject("metadata").put("name", name);
         return object;
@@ -98,29 +98,29 @@ public final class K8ssandraLab implements AutoCloseable {
      * ready.
      */
     public void createCluster(ClusterName name, List<String> datacenters) {
-        String path = ResourceKind.K8SSANDRA_CLUSTER.at(NAMESPACE, name.value());
-        JsonNode resource = read();
-        ArrayNode all = resource.withObject("/spec/cassandra").putArray("datacenters");
+        String path = LabResourceKind.K8SSANDRA_CLUSTER.objectPath(NAMESPACE, name.value());
+        JsonNode resource = parseClusterTemplate();
+        ArrayNode datacenterList = resource.withObject("/spec/cassandra").putArray("datacenters");
         for (String datacenter : datacenters) {
-            ObjectNode one = all.addObject().put("size", 2);
-            one.putObject("metadata").put("name", datacenter);
-            one.putArray("racks")
-                    .add(named("r1").path("metadata"))
-                    .add(named("r2").path("metadata"));
+            ObjectNode entry = datacenterList.addObject().put("size", 2);
+            entry.putObject("metadata").put("name", datacenter);
+            entry.putArray("racks")
+                    .add(newObjectNamed("r1").path("metadata"))
+                    .add(newObjectNamed("r2").path("metadata"));
         }
-        old().apply(path, "the-team", resource);
-        if (!Pause.until(LONGEST_START, () -> isReady(path, datacenters))) {
+        oldApi().apply(path, "the-team", resource);
+        if (!LabWaits.waitUntil(START_TIMEOUT, () -> isReady(path, datacenters))) {
             throw new LabException("The K8ssandraCluster " + name + " is not ready: "
-                    + old().get(path)
-                            .map(found -> found.at("/status/error").asText())
+                    + oldApi().get(path)
+                            .map(object -> object.at("/status/error").asText())
                             .orElse("it is gone"));
         }
     }
 
     private boolean isReady(String path, List<String> datacenters) {
-        return old().get(path)
+        return oldApi().get(path)
                 .map(KubernetesObject::new)
-                .filter(cluster -> cluster.annotation(Names.REBUILD_DATACENTER).isEmpty())
+                .filter(cluster -> cluster.annotation(K8ssandraNames.REBUILD_DATACENTER).isEmpty())
                 .filter(cluster -> datacenters.stream().allMatch(datacenter -> cluster.status()
                         .at("/datacenters/" + datacenter + "/cassandra/cassandraOperatorProgress")
                         .asText()
@@ -129,44 +129,44 @@ public final class K8ssandraLab implements AutoCloseable {
     }
 
     /** Creates the secret from which the operators take the superuser's login. */
-    public void createSecret(ClusterName name, ClientRoute superuser) {
-        ObjectNode secret = named(name + "-superuser");
+    public void createSuperuserSecret(ClusterName name, CqlClientConfig superuser) {
+        ObjectNode secret = newObjectNamed(name + "-superuser");
         secret.putObject("stringData").put("username", superuser.user()).put("password", superuser.password());
-        old().createIfAbsent(ResourceKind.SECRET.in(NAMESPACE), secret);
+        oldApi().createIfAbsent(LabResourceKind.SECRET.namespacePath(NAMESPACE), secret);
     }
 
     /** Returns the node addresses from a datacenter's status, searching both Kubernetes clusters. */
-    public List<String> addresses(String datacenter) {
-        return apis().flatMap(api -> api.get(ResourceKind.CASSANDRA_DATACENTER.at(NAMESPACE, datacenter)).stream())
-                .flatMap(found -> found.at("/status/nodeStatuses").findValuesAsText("ip").stream())
+    public List<String> findNodeAddresses(String datacenter) {
+        return apis().flatMap(api -> api.get(LabResourceKind.CASSANDRA_DATACENTER.objectPath(NAMESPACE, datacenter)).stream())
+                .flatMap(object -> object.at("/status/nodeStatuses").findValuesAsText("ip").stream())
                 .sorted()
                 .toList();
     }
 
     /** Returns a client for the API server of the old Kubernetes cluster. */
-    public KubernetesApi old() {
+    public LabKubernetesClient oldApi() {
         return servers.oldCluster().api();
     }
 
-    public List<String> leftOnTheOldSide() {
-        return left(old());
+    public List<String> listOldSideResources() {
+        return listResources(oldApi());
     }
 
-    public List<String> leftOnTheNewSide() {
-        return left(servers.newCluster().api());
+    public List<String> listNewSideResources() {
+        return listResources(servers.newCluster().api());
     }
 
     /** Lists the K8ssandraClusters, CassandraDatacenters and volume claims in the lab's namespace. */
-    private static List<String> left(KubernetesApi api) {
-        return Stream.of(ResourceKind.K8SSANDRA_CLUSTER, ResourceKind.CASSANDRA_DATACENTER, ResourceKind.VOLUME_CLAIM)
-                .flatMap(kind -> api.list(kind.in(NAMESPACE)).stream()
-                        .map(found -> kind.plural() + " " + new KubernetesObject(found).name()))
+    private static List<String> listResources(LabKubernetesClient api) {
+        return Stream.of(LabResourceKind.K8SSANDRA_CLUSTER, LabResourceKind.CASSANDRA_DATACENTER, LabResourceKind.VOLUME_CLAIM)
+                .flatMap(kind -> api.list(kind.namespacePath(NAMESPACE)).stream()
+                        .map(object -> kind.plural() + " " + new KubernetesObject(object).name()))
                 .toList();
     }
 
-    private static JsonNode read() {
+    private static JsonNode parseClusterTemplate() {
         try {
-            return new YAMLMapper().readTree(RESOURCE);
+            return new YAMLMapper().readTree(CLUSTER_TEMPLATE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,6 @@
 package io.convoy.lab.k8ssandra;
 
-import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.nodes.Lab;
 import java.util.List;
@@ -12,48 +12,48 @@ import java.util.Map;
  */
 public final class LabOperators implements AutoCloseable {
 
-    private final Rings rings;
-    private final ManagementApis pods;
+    private final RingAdminSessions ringSessions;
+    private final ManagementApiServers managementApis;
     private final List<OperatorLoop> loops;
 
-    private LabOperators(Rings rings, ManagementApis pods, List<OperatorLoop> loops) {
-        this.rings = rings;
-        this.pods = pods;
+    private LabOperators(RingAdminSessions ringSessions, ManagementApiServers managementApis, List<OperatorLoop> loops) {
+        this.ringSessions = ringSessions;
+        this.managementApis = managementApis;
         this.loops = loops;
     }
 
     /** Installs and starts the operators, which run their Cassandra nodes in the given lab. */
     public static LabOperators start(KubernetesLab kubernetes, Lab lab) {
-        install(
+        installOperators(
                 kubernetes.oldCluster(),
                 Map.of(
-                        Operator.K8SSANDRA, "k8ssandra-operator",
-                        Operator.CASS, "k8ssandra-operator-cass-operator"));
-        install(
+                        SimulatedOperator.K8SSANDRA, "k8ssandra-operator",
+                        SimulatedOperator.CASS, "k8ssandra-operator-cass-operator"));
+        installOperators(
                 kubernetes.newCluster(),
                 Map.of(
-                        Operator.K8SSANDRA, "k8ssandra-operator",
-                        Operator.CASS, "cass-operator-controller-manager"));
-        new OperatorDeployments(kubernetes.oldCluster().api()).markAsRelease("k8ssandra-operator");
-        Rings rings = new Rings(lab);
-        ManagementApis pods = new ManagementApis();
+                        SimulatedOperator.K8SSANDRA, "k8ssandra-operator",
+                        SimulatedOperator.CASS, "cass-operator-controller-manager"));
+        new OperatorDeployments(kubernetes.oldCluster().api()).markAsHelmRelease("k8ssandra-operator");
+        RingAdminSessions ringSessions = new RingAdminSessions(lab);
+        ManagementApiServers managementApis = new ManagementApiServers();
         return new LabOperators(
-                rings,
-                pods,
+                ringSessions,
+                managementApis,
                 List.of(
-                        OperatorLoop.start(kubernetes.oldCluster(), lab, rings, pods),
-                        OperatorLoop.start(kubernetes.newCluster(), lab, rings, pods)));
+                        OperatorLoop.start(kubernetes.oldCluster(), lab, ringSessions, managementApis),
+                        OperatorLoop.start(kubernetes.newCluster(), lab, ringSessions, managementApis)));
     }
 
     /**
      * Makes the next rebuild of a pod fail. Its node receives no data, and the operators carry on as the real ones do.
      */
-    public void breakRebuildOf(String pod) {
-        pods.breakRebuildOf(pod);
+    public void failNextRebuildOf(String pod) {
+        managementApis.failNextRebuildOf(pod);
     }
 
-    private static void install(KubernetesCluster cluster, Map<Operator, String> names) {
-        new OperatorDeployments(cluster.api()).install(names);
+    private static void installOperators(LabKubernetesCluster cluster, Map<SimulatedOperator, String> deploymentNames) {
+        new OperatorDeployments(cluster.api()).install(deploymentNames);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class LabOperators implements AutoCloseable {
     @Override
     public void close() {
         loops.forEach(OperatorLoop::close);
-        pods.close();
-        rings.close();
+        managementApis.close();
+        ringSessions.close();
     }
 }

@@ -2,9 +2,9 @@ package io.convoy.lab.k8ssandra;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.kubernetes.KubernetesApi;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -18,36 +18,36 @@ final class OperatorDeployments {
 
     private static final String NAME_LABEL = "app.kubernetes.io/name";
 
-    private final KubernetesApi api;
+    private final LabKubernetesClient api;
 
-    OperatorDeployments(KubernetesApi api) {
+    OperatorDeployments(LabKubernetesClient api) {
         this.api = api;
     }
 
     /** Creates the Deployments under the given names, which differ between Helm and kustomize installations. */
-    void install(Map<Operator, String> names) {
+    void install(Map<SimulatedOperator, String> deploymentNames) {
         ObjectNode namespace = JsonNodeFactory.instance.objectNode();
-        namespace.putObject("metadata").put("name", Operator.NAMESPACE);
-        api.createIfAbsent(ResourceKind.NAMESPACE.everywhere(), namespace);
-        names.forEach((operator, name) ->
-                api.createIfAbsent(ResourceKind.DEPLOYMENT.in(Operator.NAMESPACE), deployment(operator, name)));
+        namespace.putObject("metadata").put("name", SimulatedOperator.NAMESPACE);
+        api.createIfAbsent(LabResourceKind.NAMESPACE.collectionPath(), namespace);
+        deploymentNames.forEach((operator, name) ->
+                api.createIfAbsent(LabResourceKind.DEPLOYMENT.namespacePath(SimulatedOperator.NAMESPACE), buildDeployment(operator, name)));
     }
 
     /** Annotates the Deployment that is named after its release, as Helm does. */
-    void markAsRelease(String name) {
+    void markAsHelmRelease(String name) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.withObject("/metadata/annotations").put("meta.helm.sh/release-name", name);
-        api.merge(ResourceKind.DEPLOYMENT.at(Operator.NAMESPACE, name), change);
+        api.mergePatch(LabResourceKind.DEPLOYMENT.objectPath(SimulatedOperator.NAMESPACE, name), change);
     }
 
-    private static ObjectNode deployment(Operator operator, String name) {
+    private static ObjectNode buildDeployment(SimulatedOperator operator, String name) {
         ObjectNode deployment = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = deployment.putObject("metadata").put("name", name);
-        label(metadata, operator).put("app.kubernetes.io/version", operator.version());
+        addNameLabel(metadata, operator).put("app.kubernetes.io/version", operator.version());
         ObjectNode spec = deployment.putObject("spec").put("replicas", 1);
-        label(spec.putObject("selector"), "matchLabels", operator);
+        addNameLabel(spec.putObject("selector"), "matchLabels", operator);
         ObjectNode template = spec.putObject("template");
-        label(template.putObject("metadata"), operator);
+        addNameLabel(template.putObject("metadata"), operator);
         template.putObject("spec")
                 .putArray("containers")
                 .addObject()
@@ -56,44 +56,44 @@ final class OperatorDeployments {
         return deployment;
     }
 
-    private static ObjectNode label(ObjectNode metadata, Operator operator) {
-        return label(metadata, "labels", operator);
+    private static ObjectNode addNameLabel(ObjectNode metadata, SimulatedOperator operator) {
+        return addNameLabel(metadata, "labels", operator);
     }
 
-    private static ObjectNode label(ObjectNode parent, String field, Operator operator) {
+    private static ObjectNode addNameLabel(ObjectNode parent, String field, SimulatedOperator operator) {
         return parent.putObject(field).put(NAME_LABEL, operator.label());
     }
 
     /** Updates each Deployment's replica status as Kubernetes would, and returns the operators that have replicas. */
-    Set<Operator> running() {
-        List<KubernetesObject> deployments = api.list(ResourceKind.DEPLOYMENT.everywhere()).stream()
+    Set<SimulatedOperator> refreshRunningOperators() {
+        List<KubernetesObject> deployments = api.list(LabResourceKind.DEPLOYMENT.collectionPath()).stream()
                 .map(KubernetesObject::new)
                 .toList();
-        deployments.stream().filter(OperatorDeployments::isOutOfDate).forEach(this::count);
-        Set<Operator> running = EnumSet.noneOf(Operator.class);
-        for (Operator operator : Operator.values()) {
-            if (deployments.stream().anyMatch(deployment -> runs(deployment, operator))) {
+        deployments.stream().filter(OperatorDeployments::isOutOfDate).forEach(this::updateReplicaStatus);
+        Set<SimulatedOperator> running = EnumSet.noneOf(SimulatedOperator.class);
+        for (SimulatedOperator operator : SimulatedOperator.values()) {
+            if (deployments.stream().anyMatch(deployment -> runsOperator(deployment, operator))) {
                 running.add(operator);
             }
         }
         return running;
     }
 
-    private static boolean runs(KubernetesObject deployment, Operator operator) {
-        return deployment.label(NAME_LABEL).filter(operator.label()::equals).isPresent() && replicas(deployment) > 0;
+    private static boolean runsOperator(KubernetesObject deployment, SimulatedOperator operator) {
+        return deployment.label(NAME_LABEL).filter(operator.label()::equals).isPresent() && desiredReplicas(deployment) > 0;
     }
 
-    private static int replicas(KubernetesObject deployment) {
+    private static int desiredReplicas(KubernetesObject deployment) {
         return deployment.spec().path("replicas").asInt(1);
     }
 
     private static boolean isOutOfDate(KubernetesObject deployment) {
-        return deployment.status().path("availableReplicas").asInt() != replicas(deployment)
+        return deployment.status().path("availableReplicas").asInt() != desiredReplicas(deployment)
                 || deployment.status().path("observedGeneration").asLong() != deployment.generation();
     }
 
-    private void count(KubernetesObject deployment) {
-        int replicas = replicas(deployment);
+    private void updateReplicaStatus(KubernetesObject deployment) {
+        int replicas = desiredReplicas(deployment);
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("status")
                 .put("observedGeneration", deployment.generation())
@@ -101,6 +101,6 @@ final class OperatorDeployments {
                 .put("updatedReplicas", replicas)
                 .put("readyReplicas", replicas)
                 .put("availableReplicas", replicas);
-        api.merge(ResourceKind.DEPLOYMENT.at(deployment.namespace(), deployment.name()) + "/status", change);
+        api.mergePatch(LabResourceKind.DEPLOYMENT.objectPath(deployment.namespace(), deployment.name()) + "/status", change);
     }
 }

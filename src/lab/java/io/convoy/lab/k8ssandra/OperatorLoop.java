@@ -2,11 +2,11 @@ package io.convoy.lab.k8ssandra;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.kubernetes.KubernetesApi;
-import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.Lab;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.UncheckedIOException;
@@ -22,34 +22,34 @@ final class OperatorLoop implements Runnable, AutoCloseable {
     private static final Logger LOG = Logger.getLogger(OperatorLoop.class);
     private static final long PAUSE_MILLIS = 500;
 
-    private final KubernetesCluster cluster;
-    private final KubernetesApi api;
+    private final LabKubernetesCluster cluster;
+    private final LabKubernetesClient api;
     private final OperatorDeployments deployments;
-    private final Map<Operator, OperatorWebhook> webhooks = new EnumMap<>(Operator.class);
-    private final ClusterOperator clusters;
-    private final DatacenterOperator datacenters;
+    private final Map<SimulatedOperator, OperatorWebhook> webhooks = new EnumMap<>(SimulatedOperator.class);
+    private final K8ssandraClusterReconciler clusterReconciler;
+    private final CassandraDatacenterReconciler datacenterReconciler;
     private final DatacenterRemoval removal;
-    private final TaskOperator tasks;
+    private final CassandraTaskReconciler taskReconciler;
     private final Thread thread;
     private volatile boolean closed;
 
-    private OperatorLoop(KubernetesCluster cluster, Lab lab, Rings rings, ManagementApis pods) {
+    private OperatorLoop(LabKubernetesCluster cluster, Lab lab, RingAdminSessions ringSessions, ManagementApiServers managementApis) {
         this.cluster = cluster;
         this.api = cluster.api();
         this.deployments = new OperatorDeployments(api);
-        this.clusters = new ClusterOperator(api, rings);
-        this.datacenters = new DatacenterOperator(cluster, lab, rings, pods);
+        this.clusterReconciler = new K8ssandraClusterReconciler(api, ringSessions);
+        this.datacenterReconciler = new CassandraDatacenterReconciler(cluster, lab, ringSessions, managementApis);
         this.removal = new DatacenterRemoval(cluster, lab);
-        this.tasks = new TaskOperator(api);
-        for (Operator operator : Operator.values()) {
+        this.taskReconciler = new CassandraTaskReconciler(api);
+        for (SimulatedOperator operator : SimulatedOperator.values()) {
             webhooks.put(operator, OperatorWebhook.of(operator, cluster));
         }
         this.thread = new Thread(this, "lab-operators-" + cluster.context());
         thread.setDaemon(true);
     }
 
-    static OperatorLoop start(KubernetesCluster cluster, Lab lab, Rings rings, ManagementApis pods) {
-        OperatorLoop loop = new OperatorLoop(cluster, lab, rings, pods);
+    static OperatorLoop start(LabKubernetesCluster cluster, Lab lab, RingAdminSessions ringSessions, ManagementApiServers managementApis) {
+        OperatorLoop loop = new OperatorLoop(cluster, lab, ringSessions, managementApis);
         loop.thread.start();
         return loop;
     }
@@ -58,39 +58,39 @@ final class OperatorLoop implements Runnable, AutoCloseable {
     public void run() {
         while (!closed) {
             try {
-                lookAround();
+                reconcileAll();
             } catch (UncheckedIOException | KubernetesClientException e) {
                 LOG.debugf(e, "The API server %s is unreachable or not ready yet", cluster.context());
             }
-            Pause.millis(PAUSE_MILLIS);
+            LabWaits.sleepMillis(PAUSE_MILLIS);
         }
     }
 
-    private void lookAround() {
-        Set<Operator> running = deployments.running();
-        webhooks.forEach((operator, webhook) -> webhook.keep(running.contains(operator)));
-        if (running.contains(Operator.CASS)) {
-            each(ResourceKind.CASSANDRA_DATACENTER, this::datacenter);
-            each(ResourceKind.CASSANDRA_TASK, tasks::reconcile);
+    private void reconcileAll() {
+        Set<SimulatedOperator> running = deployments.refreshRunningOperators();
+        webhooks.forEach((operator, webhook) -> webhook.setRunning(running.contains(operator)));
+        if (running.contains(SimulatedOperator.CASS)) {
+            reconcileEach(LabResourceKind.CASSANDRA_DATACENTER, this::reconcileDatacenter);
+            reconcileEach(LabResourceKind.CASSANDRA_TASK, taskReconciler::reconcile);
         }
-        if (running.contains(Operator.K8SSANDRA)) {
-            each(ResourceKind.K8SSANDRA_CLUSTER, clusters::reconcile);
+        if (running.contains(SimulatedOperator.K8SSANDRA)) {
+            reconcileEach(LabResourceKind.K8SSANDRA_CLUSTER, clusterReconciler::reconcile);
         }
     }
 
-    private void datacenter(KubernetesObject datacenter) {
-        if (datacenter.isEnding()) {
+    private void reconcileDatacenter(KubernetesObject datacenter) {
+        if (datacenter.isBeingDeleted()) {
             removal.reconcile(datacenter);
         } else {
-            datacenters.reconcile(datacenter);
+            datacenterReconciler.reconcile(datacenter);
         }
     }
 
-    private void each(ResourceKind kind, Consumer<KubernetesObject> work) {
-        for (var json : api.list(kind.everywhere())) {
+    private void reconcileEach(LabResourceKind kind, Consumer<KubernetesObject> reconciler) {
+        for (var json : api.list(kind.collectionPath())) {
             KubernetesObject object = new KubernetesObject(json);
             try {
-                work.accept(object);
+                reconciler.accept(object);
             } catch (KubernetesClientException | LabException | DriverException e) {
                 // The object was changed concurrently, or a node is not ready yet. The next pass retries.
                 LOG.infof("%s %s/%s: %s", kind.plural(), cluster.context(), object.name(), e.getMessage());
@@ -105,7 +105,7 @@ final class OperatorLoop implements Runnable, AutoCloseable {
             thread.join();
             webhooks.values().forEach(OperatorWebhook::close);
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 }

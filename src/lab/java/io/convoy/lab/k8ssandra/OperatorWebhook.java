@@ -1,9 +1,9 @@
 package io.convoy.lab.k8ssandra;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.lab.kubernetes.KubernetesCluster;
-import io.convoy.lab.kubernetes.ResourceKind;
-import io.convoy.lab.kubernetes.Webhook;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
+import io.convoy.lab.kubernetes.LabResourceKind;
+import io.convoy.lab.kubernetes.ValidatingWebhookServer;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,40 +14,40 @@ import org.jspecify.annotations.Nullable;
  */
 final class OperatorWebhook implements AutoCloseable {
 
-    private final KubernetesCluster cluster;
+    private final LabKubernetesCluster cluster;
     private final String name;
-    private final ResourceKind kind;
-    private final Function<JsonNode, Optional<String>> objection;
-    private @Nullable Webhook open;
+    private final LabResourceKind kind;
+    private final Function<JsonNode, Optional<String>> validator;
+    private @Nullable ValidatingWebhookServer webhook;
 
     private OperatorWebhook(
-            KubernetesCluster cluster, String name, ResourceKind kind, Function<JsonNode, Optional<String>> objection) {
+            LabKubernetesCluster cluster, String name, LabResourceKind kind, Function<JsonNode, Optional<String>> validator) {
         this.cluster = cluster;
         this.name = name;
         this.kind = kind;
-        this.objection = objection;
+        this.validator = validator;
     }
 
-    static OperatorWebhook of(Operator operator, KubernetesCluster cluster) {
+    static OperatorWebhook of(SimulatedOperator operator, LabKubernetesCluster cluster) {
         return switch (operator) {
             case K8SSANDRA ->
                 new OperatorWebhook(
                         cluster,
                         "k8ssandra-operator-validating-webhook-configuration",
-                        ResourceKind.K8SSANDRA_CLUSTER,
-                        AdmissionRules::objectionToCluster);
+                        LabResourceKind.K8SSANDRA_CLUSTER,
+                        WebhookValidationRules::validateClusterChange);
             case CASS ->
                 new OperatorWebhook(
                         cluster,
                         "cass-operator-validating-webhook-configuration",
-                        ResourceKind.CASSANDRA_DATACENTER,
-                        AdmissionRules::objectionToDatacenter);
+                        LabResourceKind.CASSANDRA_DATACENTER,
+                        WebhookValidationRules::validateDatacenterChange);
         };
     }
 
-    void keep(boolean running) {
-        if (running && open == null) {
-            open = cluster.openWebhook(name, kind, objection);
+    void setRunning(boolean running) {
+        if (running && webhook == null) {
+            webhook = cluster.openWebhook(name, kind, validator);
         } else if (!running) {
             close();
         }
@@ -55,9 +55,9 @@ final class OperatorWebhook implements AutoCloseable {
 
     @Override
     public void close() {
-        if (open != null) {
-            open.close();
-            open = null;
+        if (webhook != null) {
+            webhook.close();
+            webhook = null;
         }
     }
 }

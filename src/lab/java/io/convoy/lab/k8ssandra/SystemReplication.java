@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /** Computes the replication that k8ssandra-operator enforces on system keyspaces, overwriting any other setting. */
 final class SystemReplication {
 
-    private static final int MOST = 3;
-    private static final Set<String> NOT_OF_USERS = Set.of(
+    private static final int MAX_REPLICAS = 3;
+    private static final Set<String> SYSTEM_KEYSPACES = Set.of(
             "system",
             "system_schema",
             "system_auth",
@@ -29,20 +29,20 @@ final class SystemReplication {
      *
      * @param sizes the node counts of the operator's own datacenters that are up
      */
-    static Map<String, Integer> wanted(Map<String, Integer> sizes, List<String> external) {
+    static Map<String, Integer> desiredFactors(Map<String, Integer> sizes, List<String> externalDatacenters) {
         Map<String, Integer> factors = new TreeMap<>();
-        external.forEach(datacenter -> factors.put(datacenter, MOST));
-        sizes.forEach((datacenter, size) -> factors.put(datacenter, Math.min(MOST, size)));
+        externalDatacenters.forEach(datacenter -> factors.put(datacenter, MAX_REPLICAS));
+        sizes.forEach((datacenter, size) -> factors.put(datacenter, Math.min(MAX_REPLICAS, size)));
         return factors;
     }
 
-    static List<String> keyspaces(boolean withReaper) {
+    static List<String> managedKeyspaces(boolean withReaper) {
         return Stream.of("system_traces", "system_distributed", "system_auth", "reaper_db")
                 .filter(keyspace -> withReaper || keyspace.startsWith("system_"))
                 .toList();
     }
 
-    static boolean isOfUsers(String keyspace) {
-        return !NOT_OF_USERS.contains(keyspace);
+    static boolean isUserKeyspace(String keyspace) {
+        return !SYSTEM_KEYSPACES.contains(keyspace);
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.lab.kafkaclients;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
-import io.convoy.lab.software.ServerLibrary;
+import io.convoy.lab.software.ServerJarResolver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,45 +34,45 @@ public final class KafkaTools {
 
     public static KafkaTools of(String version, String bootstrapServers) {
         return new KafkaTools(
-                new ServerLibrary(LabHome.standard()).jars(ServerArtifact.kafkaTools(version)), bootstrapServers);
+                new ServerJarResolver(LabHome.standard()).resolveJars(ServerArtifact.forKafkaTools(version)), bootstrapServers);
     }
 
     /**
      * Describes what shows that a migration is incomplete: replicas outside the expected brokers, running
      * reassignments, or throttles.
      */
-    public List<String> objections(List<Integer> home) {
-        List<String> objections = new ArrayList<>();
-        String topics = topics();
-        Set<Integer> strangers = numbers(REPLICAS, topics);
-        strangers.removeAll(home);
-        if (!strangers.isEmpty()) {
-            objections.add("topics --describe shows replicas on brokers " + strangers);
+    public List<String> findMigrationLeftovers(List<Integer> expectedBrokers) {
+        List<String> problems = new ArrayList<>();
+        String topics = describeTopics();
+        Set<Integer> unexpectedBrokers = extractNumbers(REPLICAS, topics);
+        unexpectedBrokers.removeAll(expectedBrokers);
+        if (!unexpectedBrokers.isEmpty()) {
+            problems.add("topics --describe shows replicas on brokers " + unexpectedBrokers);
         }
-        if (!reassignments().contains("No partition reassignments found.")) {
-            objections.add("reassign-partitions --list shows some");
+        if (!listReassignments().contains("No partition reassignments found.")) {
+            problems.add("reassign-partitions --list shows some");
         }
-        if (topics.contains("throttled") || throttles().contains("throttled")) {
-            objections.add("configs --describe shows a throttle");
+        if (topics.contains("throttled") || describeBrokerConfigs().contains("throttled")) {
+            problems.add("configs --describe shows a throttle");
         }
-        return objections;
+        return problems;
     }
 
-    public String topics() {
-        return run("org.apache.kafka.tools.TopicCommand", "--describe");
+    public String describeTopics() {
+        return runTool("org.apache.kafka.tools.TopicCommand", "--describe");
     }
 
-    public String reassignments() {
-        return run("org.apache.kafka.tools.reassign.ReassignPartitionsCommand", "--list");
+    public String listReassignments() {
+        return runTool("org.apache.kafka.tools.reassign.ReassignPartitionsCommand", "--list");
     }
 
-    public String throttles() {
-        return run("kafka.admin.ConfigCommand", "--describe", "--entity-type", "brokers");
+    public String describeBrokerConfigs() {
+        return runTool("kafka.admin.ConfigCommand", "--describe", "--entity-type", "brokers");
     }
 
     /** Returns the sorted, comma-separated ids of the voters of a KRaft cluster. */
-    public String quorum() {
-        return run("org.apache.kafka.tools.MetadataQuorumCommand", "describe", "--replication")
+    public String listQuorumVoters() {
+        return runTool("org.apache.kafka.tools.MetadataQuorumCommand", "describe", "--replication")
                 .lines()
                 .filter(line -> line.contains("Leader") || line.contains("Follower"))
                 .map(line -> line.split("\\s+", 2)[0])
@@ -80,7 +80,7 @@ public final class KafkaTools {
                 .collect(Collectors.joining(","));
     }
 
-    private static Set<Integer> numbers(Pattern pattern, String text) {
+    private static Set<Integer> extractNumbers(Pattern pattern, String text) {
         Set<Integer> numbers = new TreeSet<>();
         Matcher matcher = pattern.matcher(text);
         while (matcher.find()) {
@@ -89,23 +89,23 @@ public final class KafkaTools {
         return numbers;
     }
 
-    private String run(String tool, String... arguments) {
-        List<String> words = new ArrayList<>(
+    private String runTool(String tool, String... arguments) {
+        List<String> command = new ArrayList<>(
                 List.of(ServerJava.find().toString(), "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
-        words.addAll(List.of("-cp", jars.classPath(), tool, "--bootstrap-server", bootstrapServers));
-        words.addAll(Arrays.asList(arguments));
+        command.addAll(List.of("-cp", jars.classPath(), tool, "--bootstrap-server", bootstrapServers));
+        command.addAll(Arrays.asList(arguments));
         try {
             Process process =
-                    new ProcessBuilder(words).redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {
-                throw new LabException(tool + " failed: " + said);
+                throw new LabException(tool + " failed: " + output);
             }
-            return said;
+            return output;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.lab.kafkaclients;
 
-import io.convoy.lab.servers.KafkaRoute;
-import io.convoy.lab.witness.Arrivals;
+import io.convoy.lab.servers.LabKafkaClientFactory;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
 import io.convoy.lab.witness.RecordFaults;
 import java.time.Duration;
@@ -18,38 +18,38 @@ public final class KafkaWitness implements AutoCloseable {
     public static final String TOPIC = "witness";
     public static final String GROUP = "witness";
 
-    private static final Duration LAST_DELIVERY_LIMIT = Duration.ofSeconds(30);
+    private static final Duration LAST_DELIVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private final ErrorTally errors = new ErrorTally();
     private final WitnessProducer producer;
     private final WitnessConsumer consumer;
-    private volatile KafkaRoute route;
+    private volatile LabKafkaClientFactory clientFactory;
     private boolean stopped;
 
-    private KafkaWitness(KafkaRoute route, int partitions, int perSecond) {
-        this.route = route;
-        this.producer = new WitnessProducer(route, partitions, perSecond, errors);
-        this.consumer = new WitnessConsumer(route, partitions, errors);
+    private KafkaWitness(LabKafkaClientFactory clientFactory, int partitions, int recordsPerSecond) {
+        this.clientFactory = clientFactory;
+        this.producer = new WitnessProducer(clientFactory, partitions, recordsPerSecond, errors);
+        this.consumer = new WitnessConsumer(clientFactory, partitions, errors);
     }
 
     /** Creates the witness's topic with the brokers' default replication factor, unless it exists. */
     public static void createTopic(String bootstrapServers, int partitions) {
-        try (TopicMaker topics = new TopicMaker(new KafkaRoute(bootstrapServers))) {
-            topics.create(TOPIC, partitions);
+        try (LabTopicCreator topics = new LabTopicCreator(new LabKafkaClientFactory(bootstrapServers))) {
+            topics.createTopic(TOPIC, partitions);
         }
     }
 
     /** Starts the witness's producer and consumer on background threads. */
-    public static KafkaWitness start(String bootstrapServers, int perSecond) {
-        KafkaRoute route = new KafkaRoute(bootstrapServers);
-        KafkaWitness witness = new KafkaWitness(route, TopicReading.partitions(route, TOPIC), perSecond);
+    public static KafkaWitness start(String bootstrapServers, int recordsPerSecond) {
+        LabKafkaClientFactory clientFactory = new LabKafkaClientFactory(bootstrapServers);
+        KafkaWitness witness = new KafkaWitness(clientFactory, NumberedTopicReader.countPartitions(clientFactory, TOPIC), recordsPerSecond);
         witness.consumer.start();
         witness.producer.start();
         return witness;
     }
 
     /** Starts a new named phase. Latencies are reported per phase. */
-    public void phase(String name) {
+    public void beginPhase(String name) {
         producer.phases().begin(name);
     }
 
@@ -58,22 +58,22 @@ public final class KafkaWitness implements AutoCloseable {
      * when both run again.
      */
     public void cutOver(String bootstrapServers) {
-        KafkaRoute next = new KafkaRoute(bootstrapServers);
-        producer.restart(next);
-        consumer.restart(next);
-        route = next;
+        LabKafkaClientFactory newFactory = new LabKafkaClientFactory(bootstrapServers);
+        producer.restart(newFactory);
+        consumer.restart(newFactory);
+        clientFactory = newFactory;
     }
 
-    public long acknowledged() {
+    public long acknowledgedCount() {
         return producer.acknowledgedCount();
     }
 
     /** Returns the number of records that the consumer group received, including redeliveries. */
-    public long delivered() {
+    public long deliveredCount() {
         return consumer.delivered().count();
     }
 
-    public long errors() {
+    public long errorCount() {
         return errors.count();
     }
 
@@ -84,18 +84,18 @@ public final class KafkaWitness implements AutoCloseable {
         }
         stopped = true;
         producer.stop();
-        consumer.awaitAll(producer.acknowledged(), LAST_DELIVERY_LIMIT);
+        consumer.awaitDelivery(producer.acknowledgedByPartition(), LAST_DELIVERY_TIMEOUT);
         consumer.stop();
     }
 
     /** Stops the workload and verifies the whole topic through the current bootstrap servers. */
-    public KafkaWitnessReport report() {
+    public KafkaWitnessReport stopAndReport() {
         stop();
-        List<BitSet> acknowledged = producer.acknowledged();
-        Arrivals topic = TopicReading.whole(route, TOPIC);
+        List<BitSet> acknowledged = producer.acknowledgedByPartition();
+        ReceivedRecords topicRecords = NumberedTopicReader.readAll(clientFactory, TOPIC);
         return new KafkaWitnessReport(
                 producer.acknowledgedCount(),
-                RecordFaults.between(acknowledged, topic, consumer.delivered()),
+                RecordFaults.compare(acknowledged, topicRecords, consumer.delivered()),
                 new KafkaWitnessReport.Errors(errors.count(), errors.messages()),
                 consumer.slowestCommitMillis(),
                 producer.phases().reports());

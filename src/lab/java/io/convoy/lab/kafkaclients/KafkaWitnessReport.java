@@ -1,7 +1,7 @@
 package io.convoy.lab.kafkaclients;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.witness.RecordFaults;
 import io.convoy.lab.witness.WitnessReport;
 import java.util.List;
@@ -43,7 +43,7 @@ public record KafkaWitnessReport(
      */
     @JsonProperty
     public boolean flawless() {
-        return faults.none() && errors.count() == 0;
+        return faults.hasNoFaults() && errors.count() == 0;
     }
 
     /** Returns the longest time that the producer waited for an acknowledgement. */
@@ -52,12 +52,12 @@ public record KafkaWitnessReport(
         return phases.stream().mapToDouble(WitnessReport.Phase::maxMillis).max().orElse(0);
     }
 
-    public String json() {
-        return StoredFile.json(this);
+    public String toJson() {
+        return LabFiles.toJson(this);
     }
 
     /** Returns a human-readable summary. */
-    public String text() {
+    public String describe() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
                 "Witness: %d records acknowledged, %d lost, %d undelivered, %d duplicated, %d out of order, %d redelivered,"
@@ -71,7 +71,7 @@ public record KafkaWitnessReport(
                 errors.count(),
                 slowestMillis(),
                 slowestCommitMillis));
-        phases.forEach(phase -> text.append(phase.text()));
+        phases.forEach(phase -> text.append(phase.describe()));
         errors.messages()
                 .forEach(message -> text.append("  error: ").append(message).append(System.lineSeparator()));
         return text.toString();

@@ -1,6 +1,6 @@
 package io.convoy.lab.kafkaclients;
 
-import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.lab.servers.LabKafkaClientFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -19,62 +19,62 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class TopicLoader {
 
-    private final KafkaRoute route;
-    private final TopicOrder order;
+    private final LabKafkaClientFactory clientFactory;
+    private final TopicLoadSpec spec;
 
-    private TopicLoader(KafkaRoute route, TopicOrder order) {
-        this.route = route;
-        this.order = order;
+    private TopicLoader(LabKafkaClientFactory clientFactory, TopicLoadSpec spec) {
+        this.clientFactory = clientFactory;
+        this.spec = spec;
     }
 
-    public static void load(String bootstrapServers, TopicOrder order) {
-        TopicLoader loader = new TopicLoader(new KafkaRoute(bootstrapServers), order);
-        loader.create();
-        loader.fill();
-        loader.commit();
+    public static void load(String bootstrapServers, TopicLoadSpec spec) {
+        TopicLoader loader = new TopicLoader(new LabKafkaClientFactory(bootstrapServers), spec);
+        loader.createTopics();
+        loader.fillTopics();
+        loader.commitEndOffsets();
     }
 
     /** Creates a topic without records, unless it exists. */
-    public static void make(
+    public static void createEmptyTopic(
             String bootstrapServers, String topic, int partitions, int replicas, Map<String, String> configuration) {
-        try (TopicMaker topics = new TopicMaker(new KafkaRoute(bootstrapServers))) {
-            topics.create(new NewTopic(topic, partitions, (short) replicas).configs(configuration));
+        try (LabTopicCreator topics = new LabTopicCreator(new LabKafkaClientFactory(bootstrapServers))) {
+            topics.createTopic(new NewTopic(topic, partitions, (short) replicas).configs(configuration));
         }
     }
 
-    private void create() {
-        try (TopicMaker topics = new TopicMaker(route)) {
-            order.names().forEach(topic -> topics.create(topic, order.partitions()));
+    private void createTopics() {
+        try (LabTopicCreator topics = new LabTopicCreator(clientFactory)) {
+            spec.topicNames().forEach(topic -> topics.createTopic(topic, spec.partitions()));
         }
     }
 
-    private void fill() {
-        String transactions = order.prefix() + "-loader";
+    private void fillTopics() {
+        String transactionalId = spec.prefix() + "-loader";
         try (Producer<byte[], byte[]> producer =
-                route.producer(Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactions))) {
+                clientFactory.createProducer(Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId))) {
             producer.initTransactions();
-            for (String topic : order.names()) {
+            for (String topic : spec.topicNames()) {
                 producer.beginTransaction();
-                fill(producer, topic);
+                fillTopic(producer, topic);
                 producer.commitTransaction();
             }
         }
     }
 
-    private void fill(Producer<byte[], byte[]> producer, String topic) {
-        for (long number = 0; number < order.recordsOfEach(); number++) {
-            byte[] payload = new byte[TopicOrder.RECORD_BYTES];
+    private void fillTopic(Producer<byte[], byte[]> producer, String topic) {
+        for (long number = 0; number < spec.recordsPerTopic(); number++) {
+            byte[] payload = new byte[TopicLoadSpec.RECORD_BYTES];
             new SplittableRandom(number).nextBytes(payload);
-            int partition = Math.toIntExact(number % order.partitions());
+            int partition = Math.toIntExact(number % spec.partitions());
             // A failed send is reported when the transaction is committed.
             var unused = producer.send(new ProducerRecord<>(topic, partition, null, payload));
         }
     }
 
-    private void commit() {
-        try (Consumer<byte[], byte[]> consumer = route.member(order.group())) {
+    private void commitEndOffsets() {
+        try (Consumer<byte[], byte[]> consumer = clientFactory.createGroupConsumer(spec.group())) {
             List<TopicPartition> partitions =
-                    order.names().stream().flatMap(this::partitionsOf).toList();
+                    spec.topicNames().stream().flatMap(this::partitionsOf).toList();
             consumer.assign(partitions);
             consumer.seekToEnd(partitions);
             partitions.forEach(consumer::position);
@@ -83,6 +83,6 @@ public final class TopicLoader {
     }
 
     private Stream<TopicPartition> partitionsOf(String topic) {
-        return IntStream.range(0, order.partitions()).mapToObj(partition -> new TopicPartition(topic, partition));
+        return IntStream.range(0, spec.partitions()).mapToObj(partition -> new TopicPartition(topic, partition));
     }
 }

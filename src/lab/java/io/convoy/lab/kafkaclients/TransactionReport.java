@@ -15,29 +15,29 @@ import java.util.Locale;
  * @param errors the failures that remained after the client's own retries
  */
 public record TransactionReport(
-        long committed, long withdrawn, long acknowledged, long read, RecordFaults faults, List<String> errors) {
+        long committed, long aborted, long acknowledged, long readable, RecordFaults faults, List<String> errors) {
 
     public TransactionReport {
         errors = List.copyOf(errors);
     }
 
     /** Returns true if exactly the committed records are readable, once each and in order, and no request failed. */
-    public boolean flawless() {
-        return faults.none() && read == acknowledged && errors.isEmpty();
+    public boolean isFlawless() {
+        return faults.hasNoFaults() && readable == acknowledged && errors.isEmpty();
     }
 
     /** Returns a human-readable summary. */
-    public String text() {
+    public String describe() {
         return String.format(
                 Locale.ROOT,
                 "Transactions: %d committed with %d records, %d withdrawn; %d records can be read, %d lost, %d twice or though"
                         + " withdrawn, %d out of order%s",
                 committed,
                 acknowledged,
-                withdrawn,
-                read,
+                aborted,
+                readable,
                 faults.lost(),
-                faults.duplicated() + Math.max(0, read - acknowledged - faults.duplicated()),
+                faults.duplicated() + Math.max(0, readable - acknowledged - faults.duplicated()),
                 faults.outOfOrder(),
                 errors.isEmpty() ? "" : "; errors: " + errors);
     }

@@ -1,9 +1,9 @@
 package io.convoy.lab.kafkaclients;
 
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.servers.LabKafkaClientFactory;
 import io.convoy.lab.witness.AcknowledgedRows;
-import io.convoy.lab.witness.Arrivals;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
 import io.convoy.lab.witness.NumberedRecord;
 import io.convoy.lab.witness.RecordFaults;
@@ -26,26 +26,26 @@ public final class TransactionWitness implements AutoCloseable {
 
     public static final String TOPIC = "transactions";
 
-    private static final int RECORDS = 12;
-    private static final int WITHDRAWN_OF = 5;
-    private static final Duration RETRY_COMMIT = Duration.ofMinutes(1);
+    private static final int RECORDS_PER_TRANSACTION = 12;
+    private static final int ABORT_EVERY = 5;
+    private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(1);
 
     private final ErrorTally errors = new ErrorTally();
     private final List<AcknowledgedRows> acknowledged;
     private final Duration pause;
-    private final Thread worker = new Thread(this::work, "transaction-witness");
-    private KafkaRoute route;
+    private final Thread worker = new Thread(this::runUntilStopped, "transaction-witness");
+    private LabKafkaClientFactory clientFactory;
     private Producer<byte[], byte[]> producer;
     private long sent;
     private long committed;
-    private long withdrawn;
+    private long aborted;
     private volatile boolean stopped;
 
-    private TransactionWitness(KafkaRoute route, Duration pause) {
-        this.route = route;
+    private TransactionWitness(LabKafkaClientFactory clientFactory, Duration pause) {
+        this.clientFactory = clientFactory;
         this.pause = pause;
-        this.producer = opened(route);
-        this.acknowledged = IntStream.range(0, TopicReading.partitions(route, TOPIC))
+        this.producer = openProducer(clientFactory);
+        this.acknowledged = IntStream.range(0, NumberedTopicReader.countPartitions(clientFactory, TOPIC))
                 .mapToObj(partition -> new AcknowledgedRows())
                 .toList();
         worker.setDaemon(true);
@@ -53,47 +53,47 @@ public final class TransactionWitness implements AutoCloseable {
 
     /** Creates the witness's topic with the brokers' default replication factor, unless it exists. */
     public static void createTopic(String bootstrapServers, int partitions) {
-        try (TopicMaker topics = new TopicMaker(new KafkaRoute(bootstrapServers))) {
-            topics.create(TOPIC, partitions);
+        try (LabTopicCreator topics = new LabTopicCreator(new LabKafkaClientFactory(bootstrapServers))) {
+            topics.createTopic(TOPIC, partitions);
         }
     }
 
     /** Starts the witness with the given pause between transactions. */
     public static TransactionWitness start(String bootstrapServers, Duration pause) {
-        TransactionWitness witness = new TransactionWitness(new KafkaRoute(bootstrapServers), pause);
+        TransactionWitness witness = new TransactionWitness(new LabKafkaClientFactory(bootstrapServers), pause);
         witness.worker.start();
         return witness;
     }
 
-    private static Producer<byte[], byte[]> opened(KafkaRoute route) {
+    private static Producer<byte[], byte[]> openProducer(LabKafkaClientFactory clientFactory) {
         Producer<byte[], byte[]> producer =
-                route.producer(Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "transaction-witness"));
+                clientFactory.createProducer(Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "transaction-witness"));
         producer.initTransactions();
         return producer;
     }
 
-    private void work() {
+    private void runUntilStopped() {
         while (!stopped) {
-            transact((committed + withdrawn) % WITHDRAWN_OF == WITHDRAWN_OF - 1);
-            Pause.millis(pause.toMillis());
+            runTransaction((committed + aborted) % ABORT_EVERY == ABORT_EVERY - 1);
+            LabWaits.sleepMillis(pause.toMillis());
         }
     }
 
     /** Runs one transaction. The method is synchronized so that a cutover cannot replace the producer meanwhile. */
-    private synchronized void transact(boolean withdraw) {
-        List<NumberedRecord> records = LongStream.range(sent, sent + RECORDS)
-                .mapToObj(number -> NumberedRecord.inTurn(number, acknowledged.size()))
+    private synchronized void runTransaction(boolean abort) {
+        List<NumberedRecord> records = LongStream.range(sent, sent + RECORDS_PER_TRANSACTION)
+                .mapToObj(number -> NumberedRecord.nextRoundRobin(number, acknowledged.size()))
                 .toList();
         try {
             producer.beginTransaction();
             for (NumberedRecord record : records) {
                 // A failed send is reported when the transaction is committed.
-                var unused = producer.send(record.to(TOPIC));
+                var unused = producer.send(record.toProducerRecord(TOPIC));
             }
-            if (withdraw) {
-                withdraw();
+            if (abort) {
+                flushAndAbort();
             } else {
-                commit(records);
+                commitWithRetries(records);
             }
         } catch (KafkaException e) {
             // The outcome of this transaction is unknown. Sending more records could make the report blame the cluster
@@ -104,14 +104,14 @@ public final class TransactionWitness implements AutoCloseable {
     }
 
     /** Aborts the transaction after its records have reached the log. */
-    private void withdraw() {
+    private void flushAndAbort() {
         producer.flush();
         producer.abortTransaction();
-        withdrawn++;
+        aborted++;
     }
 
-    private void commit(List<NumberedRecord> records) {
-        long deadline = System.nanoTime() + RETRY_COMMIT.toNanos();
+    private void commitWithRetries(List<NumberedRecord> records) {
+        long deadline = System.nanoTime() + COMMIT_TIMEOUT.toNanos();
         while (true) {
             try {
                 producer.commitTransaction();
@@ -130,9 +130,9 @@ public final class TransactionWitness implements AutoCloseable {
 
     /** Restarts the producer with other bootstrap servers, as a redeployment would, and returns when it runs again. */
     public synchronized void cutOver(String bootstrapServers) {
-        route = new KafkaRoute(bootstrapServers);
+        clientFactory = new LabKafkaClientFactory(bootstrapServers);
         producer.close();
-        producer = opened(route);
+        producer = openProducer(clientFactory);
     }
 
     private void stop() {
@@ -140,7 +140,7 @@ public final class TransactionWitness implements AutoCloseable {
         try {
             worker.join();
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
         synchronized (this) {
             producer.close();
@@ -148,17 +148,17 @@ public final class TransactionWitness implements AutoCloseable {
     }
 
     /** Stops the workload and verifies the whole topic with a {@code read_committed} consumer. */
-    public TransactionReport report() {
+    public TransactionReport stopAndReport() {
         stop();
         List<BitSet> expected =
-                acknowledged.stream().map(AcknowledgedRows::copy).toList();
-        Arrivals topic = TopicReading.committed(route, TOPIC);
+                acknowledged.stream().map(AcknowledgedRows::toBitSet).toList();
+        ReceivedRecords topicRecords = NumberedTopicReader.readCommitted(clientFactory, TOPIC);
         return new TransactionReport(
                 committed,
-                withdrawn,
+                aborted,
                 expected.stream().mapToLong(BitSet::cardinality).sum(),
-                topic.count(),
-                RecordFaults.between(expected, topic, topic),
+                topicRecords.count(),
+                RecordFaults.compare(expected, topicRecords, topicRecords),
                 errors.messages());
     }
 

@@ -1,12 +1,12 @@
 package io.convoy.lab.kafkaclients;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.servers.KafkaRoute;
-import io.convoy.lab.witness.Arrivals;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.servers.LabKafkaClientFactory;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
 import io.convoy.lab.witness.NumberedRecord;
-import io.convoy.lab.witness.PhaseTimes;
+import io.convoy.lab.witness.PhaseLatencies;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
@@ -24,29 +24,29 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class WitnessConsumer {
 
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final long COMMIT_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final Duration ASSIGNMENT_LIMIT = Duration.ofMinutes(1);
-    private static final long BEFORE_REOPENING_MILLIS = 500;
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final long COMMIT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration ASSIGNMENT_TIMEOUT = Duration.ofMinutes(1);
+    private static final long REOPEN_DELAY_MILLIS = 500;
 
-    private final Arrivals delivered;
-    private final PhaseTimes commits = new PhaseTimes("commits");
+    private final ReceivedRecords delivered;
+    private final PhaseLatencies commitTimes = new PhaseLatencies("commits");
     private final ErrorTally errors;
-    private final Thread worker = new Thread(this::work, "witness-consumer");
-    private volatile Membership wanted;
+    private final Thread worker = new Thread(this::runUntilStopped, "witness-consumer");
+    private volatile ConsumerTarget currentTarget;
     private volatile boolean stopped;
 
     /** The cluster to consume from, with a latch that opens once partitions have been assigned. */
-    private record Membership(KafkaRoute route, CountDownLatch begun) {
+    private record ConsumerTarget(LabKafkaClientFactory route, CountDownLatch begun) {
 
-        Membership(KafkaRoute route) {
-            this(route, new CountDownLatch(1));
+        ConsumerTarget(LabKafkaClientFactory clientFactory) {
+            this(clientFactory, new CountDownLatch(1));
         }
     }
 
-    WitnessConsumer(KafkaRoute route, int partitions, ErrorTally errors) {
-        this.wanted = new Membership(route);
-        this.delivered = new Arrivals(partitions);
+    WitnessConsumer(LabKafkaClientFactory clientFactory, int partitions, ErrorTally errors) {
+        this.currentTarget = new ConsumerTarget(clientFactory);
+        this.delivered = new ReceivedRecords(partitions);
         this.errors = errors;
         worker.setDaemon(true);
     }
@@ -55,48 +55,48 @@ final class WitnessConsumer {
         worker.start();
     }
 
-    Arrivals delivered() {
+    ReceivedRecords delivered() {
         return delivered;
     }
 
     double slowestCommitMillis() {
-        return commits.report().maxMillis();
+        return commitTimes.report().maxMillis();
     }
 
-    private void work() {
+    private void runUntilStopped() {
         while (!stopped) {
-            Membership membership = wanted;
-            try (Consumer<byte[], byte[]> consumer = membership.route().member(KafkaWitness.GROUP)) {
+            ConsumerTarget target = currentTarget;
+            try (Consumer<byte[], byte[]> consumer = target.route().createGroupConsumer(KafkaWitness.GROUP)) {
                 consumer.subscribe(List.of(KafkaWitness.TOPIC), new CommitBeforeRevocation(consumer));
-                read(consumer, membership);
+                consumeUntilRestart(consumer, target);
             } catch (KafkaException e) {
                 errors.add(e);
-                Pause.millis(BEFORE_REOPENING_MILLIS);
+                LabWaits.sleepMillis(REOPEN_DELAY_MILLIS);
             }
         }
     }
 
-    private void read(Consumer<byte[], byte[]> consumer, Membership membership) {
+    private void consumeUntilRestart(Consumer<byte[], byte[]> consumer, ConsumerTarget target) {
         long committedAt = System.nanoTime();
-        while (!stopped && membership.equals(wanted)) {
-            for (ConsumerRecord<byte[], byte[]> received : consumer.poll(POLL)) {
+        while (!stopped && target.equals(currentTarget)) {
+            for (ConsumerRecord<byte[], byte[]> received : consumer.poll(POLL_TIMEOUT)) {
                 delivered.add(NumberedRecord.of(received));
             }
             if (!consumer.assignment().isEmpty()) {
-                membership.begun().countDown();
+                target.begun().countDown();
             }
-            if (System.nanoTime() - committedAt > COMMIT_EVERY_NANOS) {
-                commit(consumer);
+            if (System.nanoTime() - committedAt > COMMIT_INTERVAL_NANOS) {
+                commitOffsets(consumer);
                 committedAt = System.nanoTime();
             }
         }
-        commit(consumer);
+        commitOffsets(consumer);
     }
 
-    private void commit(Consumer<byte[], byte[]> consumer) {
-        long begin = System.nanoTime();
+    private void commitOffsets(Consumer<byte[], byte[]> consumer) {
+        long startNanos = System.nanoTime();
         consumer.commitSync();
-        commits.took(System.nanoTime() - begin);
+        commitTimes.recordLatency(System.nanoTime() - startNanos);
     }
 
     /**
@@ -113,7 +113,7 @@ final class WitnessConsumer {
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            commit(consumer);
+            commitOffsets(consumer);
         }
 
         @Override
@@ -126,15 +126,15 @@ final class WitnessConsumer {
      * Commits and leaves the group, rejoins it through the given bootstrap servers, and waits for a partition
      * assignment.
      */
-    void restart(KafkaRoute route) {
-        Membership next = new Membership(route);
-        wanted = next;
+    void restart(LabKafkaClientFactory clientFactory) {
+        ConsumerTarget newTarget = new ConsumerTarget(clientFactory);
+        currentTarget = newTarget;
         try {
-            if (!next.begun().await(ASSIGNMENT_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new LabException("The witness's consumer got no partitions through " + route.bootstrapServers());
+            if (!newTarget.begun().await(ASSIGNMENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new LabException("The witness's consumer got no partitions through " + clientFactory.bootstrapServers());
             }
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 
@@ -142,8 +142,8 @@ final class WitnessConsumer {
      * Waits until all acknowledged records have been delivered. On timeout it returns normally, and the report counts
      * the rest as undelivered.
      */
-    void awaitAll(List<BitSet> acknowledged, Duration limit) {
-        Pause.until(limit, () -> delivered.missing(acknowledged) == 0);
+    void awaitDelivery(List<BitSet> acknowledged, Duration timeout) {
+        LabWaits.waitUntil(timeout, () -> delivered.countMissing(acknowledged) == 0);
     }
 
     void stop() {
@@ -151,7 +151,7 @@ final class WitnessConsumer {
         try {
             worker.join();
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.lab.kafkaclients;
 
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.servers.LabKafkaClientFactory;
 import io.convoy.lab.witness.AcknowledgedRows;
 import io.convoy.lab.witness.ErrorTally;
 import io.convoy.lab.witness.NumberedRecord;
-import io.convoy.lab.witness.PhaseTimes;
-import io.convoy.lab.witness.Phases;
+import io.convoy.lab.witness.PhaseLatencies;
+import io.convoy.lab.witness.WitnessPhases;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class WitnessProducer {
 
-    private static final int IN_FLIGHT = 4_096;
+    private static final int MAX_IN_FLIGHT = 4_096;
     private static final long TICK_MILLIS = 5;
 
-    private final int perSecond;
+    private final int recordsPerSecond;
     private final List<AcknowledgedRows> acknowledged;
-    private final Phases phases = new Phases();
+    private final WitnessPhases phases = new WitnessPhases();
     private final ErrorTally errors;
-    private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
-    private final Thread worker = new Thread(this::work, "witness-producer");
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
+    private final Thread worker = new Thread(this::runUntilStopped, "witness-producer");
     private Producer<byte[], byte[]> producer;
     private volatile boolean stopped;
 
-    WitnessProducer(KafkaRoute route, int partitions, int perSecond, ErrorTally errors) {
-        this.producer = route.producer(Map.of());
-        this.perSecond = perSecond;
+    WitnessProducer(LabKafkaClientFactory clientFactory, int partitions, int recordsPerSecond, ErrorTally errors) {
+        this.producer = clientFactory.createProducer(Map.of());
+        this.recordsPerSecond = recordsPerSecond;
         this.acknowledged = IntStream.range(0, partitions)
                 .mapToObj(partition -> new AcknowledgedRows())
                 .toList();
@@ -49,7 +49,7 @@ final class WitnessProducer {
         worker.start();
     }
 
-    Phases phases() {
+    WitnessPhases phases() {
         return phases;
     }
 
@@ -58,19 +58,19 @@ final class WitnessProducer {
     }
 
     /** Returns the numbers of the acknowledged records, indexed by partition. */
-    List<BitSet> acknowledged() {
-        return acknowledged.stream().map(AcknowledgedRows::copy).toList();
+    List<BitSet> acknowledgedByPartition() {
+        return acknowledged.stream().map(AcknowledgedRows::toBitSet).toList();
     }
 
-    private void work() {
-        long begin = System.nanoTime();
+    private void runUntilStopped() {
+        long startNanos = System.nanoTime();
         long sent = 0;
         while (!stopped) {
-            long due = (System.nanoTime() - begin) * perSecond / TimeUnit.SECONDS.toNanos(1);
-            while (sent < due && !stopped) {
-                send(NumberedRecord.inTurn(sent++, acknowledged.size()));
+            long dueCount = (System.nanoTime() - startNanos) * recordsPerSecond / TimeUnit.SECONDS.toNanos(1);
+            while (sent < dueCount && !stopped) {
+                sendRecord(NumberedRecord.nextRoundRobin(sent++, acknowledged.size()));
             }
-            Pause.millis(TICK_MILLIS);
+            LabWaits.sleepMillis(TICK_MILLIS);
         }
     }
 
@@ -78,27 +78,27 @@ final class WitnessProducer {
      * Sends one record. The lock excludes a concurrent restart, and time spent waiting for a restart is not counted as
      * cluster latency.
      */
-    private synchronized void send(NumberedRecord record) {
+    private synchronized void sendRecord(NumberedRecord record) {
         inFlight.acquireUninterruptibly();
-        PhaseTimes during = phases.current();
-        long begin = System.nanoTime();
+        PhaseLatencies phase = phases.current();
+        long startNanos = System.nanoTime();
         try {
             // The callback receives the same result as the future.
             var unused = producer.send(
-                    record.to(KafkaWitness.TOPIC),
-                    (metadata, failure) -> ended(record, during, System.nanoTime() - begin, failure));
+                    record.toProducerRecord(KafkaWitness.TOPIC),
+                    (metadata, failure) -> recordResult(record, phase, System.nanoTime() - startNanos, failure));
         } catch (KafkaException e) {
-            ended(record, during, System.nanoTime() - begin, e);
+            recordResult(record, phase, System.nanoTime() - startNanos, e);
         }
     }
 
-    private void ended(NumberedRecord record, PhaseTimes during, long nanos, @Nullable Exception failure) {
+    private void recordResult(NumberedRecord record, PhaseLatencies phase, long nanos, @Nullable Exception failure) {
         inFlight.release();
         if (failure == null) {
-            during.took(nanos);
+            phase.recordLatency(nanos);
             acknowledged.get(record.partition()).add(record.number());
         } else {
-            during.failed(nanos);
+            phase.recordFailure(nanos);
             errors.add(failure);
         }
     }
@@ -106,10 +106,10 @@ final class WitnessProducer {
     /**
      * Replaces the producer. Records in flight complete before the new producer sends any, which preserves their order.
      */
-    synchronized void restart(KafkaRoute route) {
-        Producer<byte[], byte[]> next = route.producer(Map.of());
+    synchronized void restart(LabKafkaClientFactory clientFactory) {
+        Producer<byte[], byte[]> newProducer = clientFactory.createProducer(Map.of());
         producer.close();
-        producer = next;
+        producer = newProducer;
     }
 
     /** Stops sending and waits for records in flight. */
@@ -118,7 +118,7 @@ final class WitnessProducer {
         try {
             worker.join();
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
         close();
     }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LoopbackAddresses;
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.files.LabFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -19,26 +19,26 @@ import java.util.stream.Stream;
  */
 public final class KubernetesLab implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final int ETCD = 2379;
-    private static final int ETCD_PEERS = 2380;
-    private static final int OLD = 6443;
-    private static final int NEW = 6444;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final int ETCD_PORT = 2379;
+    private static final int ETCD_PEER_PORT = 2380;
+    private static final int OLD_CLUSTER_PORT = 6443;
+    private static final int NEW_CLUSTER_PORT = 6444;
 
     private final Path directory;
     private final OwnedProcess etcd;
     private final LabTokens tokens;
-    private final KubernetesCluster oldCluster;
-    private final KubernetesCluster newCluster;
+    private final LabKubernetesCluster oldCluster;
+    private final LabKubernetesCluster newCluster;
 
-    private KubernetesLab(Path directory, ApiServerPrograms programs, String address) {
+    private KubernetesLab(Path directory, ApiServerBinaries binaries, String address) {
         this.directory = directory;
         this.tokens = LabTokens.random();
-        StoredFile.replace(directory.resolve("tokens.csv"), tokens.file());
+        LabFiles.writeAtomically(directory.resolve("tokens.csv"), tokens.toTokenFileContent());
         ServiceAccountKey key = ServiceAccountKey.create(directory);
-        this.etcd = OwnedProcess.start(directory.resolve("etcd.log"), etcd(programs, address));
-        this.oldCluster = cluster(programs, new Endpoint(address, OLD), "old", key);
-        this.newCluster = cluster(programs, new Endpoint(address, NEW), "new", key);
+        this.etcd = OwnedProcess.start(directory.resolve("etcd.log"), etcdCommand(binaries, address));
+        this.oldCluster = createCluster(binaries, new Endpoint(address, OLD_CLUSTER_PORT), "old", key);
+        this.newCluster = createCluster(binaries, new Endpoint(address, NEW_CLUSTER_PORT), "new", key);
     }
 
     /**
@@ -47,18 +47,18 @@ public final class KubernetesLab implements AutoCloseable {
      */
     public static KubernetesLab start(Path directory) {
         Path home = directory.toAbsolutePath().normalize();
-        ApiServerPrograms programs = ApiServerPrograms.find();
-        StoredFile.deleteTree(home);
-        String address = LoopbackAddresses.anyFree(List.of(ETCD, ETCD_PEERS, OLD, NEW));
-        KubernetesLab lab = new KubernetesLab(home, programs, address);
+        ApiServerBinaries binaries = ApiServerBinaries.find();
+        LabFiles.deleteTree(home);
+        String address = LoopbackAddresses.findFreeAddress(List.of(ETCD_PORT, ETCD_PEER_PORT, OLD_CLUSTER_PORT, NEW_CLUSTER_PORT));
+        KubernetesLab lab = new KubernetesLab(home, binaries, address);
         try {
-            lab.etcd.await("etcd", LIMIT, () -> LoopbackAddresses.answers(new Endpoint(address, ETCD)));
-            List<ObjectNode> definitions = CustomResources.definitions();
+            lab.etcd.awaitReady("etcd", START_TIMEOUT, () -> LoopbackAddresses.isListening(new Endpoint(address, ETCD_PORT)));
+            List<ObjectNode> definitions = K8ssandraCrds.loadDefinitions();
             lab.clusters().parallel().forEach(cluster -> {
                 cluster.start();
-                furnish(cluster.api(), definitions);
+                installDefinitions(cluster.api(), definitions);
             });
-            StoredFile.replace(lab.kubeconfig(), lab.kubeconfigText());
+            LabFiles.writeAtomically(lab.kubeconfig(), lab.kubeconfigText());
             return lab;
         } catch (RuntimeException e) {
             lab.close();
@@ -66,15 +66,15 @@ public final class KubernetesLab implements AutoCloseable {
         }
     }
 
-    public KubernetesCluster oldCluster() {
+    public LabKubernetesCluster oldCluster() {
         return oldCluster;
     }
 
-    public KubernetesCluster newCluster() {
+    public LabKubernetesCluster newCluster() {
         return newCluster;
     }
 
-    private Stream<KubernetesCluster> clusters() {
+    private Stream<LabKubernetesCluster> clusters() {
         return Stream.of(oldCluster, newCluster);
     }
 
@@ -88,33 +88,33 @@ public final class KubernetesLab implements AutoCloseable {
 
     @Override
     public void close() {
-        clusters().forEach(KubernetesCluster::stop);
+        clusters().forEach(LabKubernetesCluster::stop);
         etcd.close();
     }
 
-    private List<String> etcd(ApiServerPrograms programs, String address) {
-        String clients = "http://" + address + ":" + ETCD;
-        String peers = "http://" + address + ":" + ETCD_PEERS;
+    private List<String> etcdCommand(ApiServerBinaries binaries, String address) {
+        String clientUrl = "http://" + address + ":" + ETCD_PORT;
+        String peerUrl = "http://" + address + ":" + ETCD_PEER_PORT;
         return List.of(
-                programs.etcd().toString(),
+                binaries.etcd().toString(),
                 "--data-dir=" + directory.resolve("etcd"),
-                "--listen-client-urls=" + clients,
-                "--advertise-client-urls=" + clients,
-                "--listen-peer-urls=" + peers,
-                "--initial-advertise-peer-urls=" + peers,
-                "--initial-cluster=default=" + peers,
+                "--listen-client-urls=" + clientUrl,
+                "--advertise-client-urls=" + clientUrl,
+                "--listen-peer-urls=" + peerUrl,
+                "--initial-advertise-peer-urls=" + peerUrl,
+                "--initial-cluster=default=" + peerUrl,
                 // K8ssandra's definitions exceed etcd's default request size.
                 "--max-request-bytes=10485760");
     }
 
-    private KubernetesCluster cluster(
-            ApiServerPrograms programs, Endpoint endpoint, String name, ServiceAccountKey key) {
+    private LabKubernetesCluster createCluster(
+            ApiServerBinaries binaries, Endpoint endpoint, String name, ServiceAccountKey key) {
         Path home = directory.resolve(name);
         List<String> command = List.of(
-                programs.apiServer().toString(),
-                "--etcd-servers=http://" + endpoint.host() + ":" + ETCD,
+                binaries.apiServer().toString(),
+                "--etcd-servers=http://" + endpoint.host() + ":" + ETCD_PORT,
                 "--etcd-prefix=/" + name,
-                "--cert-dir=" + KubernetesCluster.certificates(home),
+                "--cert-dir=" + LabKubernetesCluster.certificateDirectory(home),
                 "--bind-address=" + endpoint.host(),
                 "--advertise-address=" + endpoint.host(),
                 "--secure-port=" + endpoint.port(),
@@ -130,29 +130,29 @@ public final class KubernetesLab implements AutoCloseable {
                 // These plugins depend on controllers that create service accounts and release volumes, which the lab
                 // lacks.
                 "--disable-admission-plugins=ServiceAccount,StorageObjectInUseProtection");
-        return new KubernetesCluster(endpoint, home, command, key, tokens);
+        return new LabKubernetesCluster(endpoint, home, command, key, tokens);
     }
 
-    private static void furnish(KubernetesApi api, List<ObjectNode> definitions) {
+    private static void installDefinitions(LabKubernetesClient api, List<ObjectNode> definitions) {
         definitions.parallelStream()
-                .forEach(definition -> api.createIfAbsent(ResourceKind.DEFINITION.everywhere(), definition));
+                .forEach(definition -> api.createIfAbsent(LabResourceKind.DEFINITION.collectionPath(), definition));
         for (ObjectNode definition : definitions) {
             String name = definition.at("/metadata/name").asText();
-            if (!Pause.until(LIMIT, () -> isEstablished(api, name))) {
+            if (!LabWaits.waitUntil(START_TIMEOUT, () -> isEstablished(api, name))) {
                 throw new LabException("The API server does not take the definition of " + name);
             }
         }
-        api.createIfAbsent(ResourceKind.ROLE_BINDING.everywhere(), everythingForConvoy());
+        api.createIfAbsent(LabResourceKind.ROLE_BINDING.collectionPath(), clusterAdminBinding());
     }
 
-    private static boolean isEstablished(KubernetesApi api, String definition) {
-        return api.get(ResourceKind.DEFINITION.named(definition))
+    private static boolean isEstablished(LabKubernetesClient api, String definition) {
+        return api.get(LabResourceKind.DEFINITION.clusterScopedPath(definition))
                 .map(KubernetesObject::new)
-                .filter(found -> found.hasCondition("Established"))
+                .filter(object -> object.hasCondition("Established"))
                 .isPresent();
     }
 
-    private static ObjectNode everythingForConvoy() {
+    private static ObjectNode clusterAdminBinding() {
         ObjectNode binding = JsonNodeFactory.instance.objectNode();
         binding.putObject("metadata").put("name", "convoy-may-do-everything");
         binding.putObject("roleRef")
@@ -163,7 +163,7 @@ public final class KubernetesLab implements AutoCloseable {
                 .addObject()
                 .put("apiGroup", "rbac.authorization.k8s.io")
                 .put("kind", "User")
-                .put("name", LabTokens.CONVOY);
+                .put("name", LabTokens.CONVOY_USER);
         return binding;
     }
 
@@ -179,7 +179,7 @@ public final class KubernetesLab implements AutoCloseable {
                                         cluster.context(),
                                         cluster.url(),
                                         Base64.getEncoder()
-                                                .encodeToString(StoredFile.read(cluster.certificate())
+                                                .encodeToString(LabFiles.read(cluster.certificate())
                                                         .orElseThrow()
                                                         .getBytes(java.nio.charset.StandardCharsets.UTF_8)))));
         text.append("contexts:\n");

@@ -29,25 +29,25 @@ public record KubernetesObject(ObjectNode json) {
     }
 
     public Optional<String> annotation(String key) {
-        return text(json.at("/metadata/annotations").path(key));
+        return optionalText(json.at("/metadata/annotations").path(key));
     }
 
     public Optional<String> label(String key) {
-        return text(json.at("/metadata/labels").path(key));
+        return optionalText(json.at("/metadata/labels").path(key));
     }
 
-    private static Optional<String> text(JsonNode value) {
+    private static Optional<String> optionalText(JsonNode value) {
         return value.isMissingNode() ? Optional.empty() : Optional.of(value.asText());
     }
 
     /** Returns whether deletion was requested and is waiting for finalizers. */
-    public boolean isEnding() {
+    public boolean isBeingDeleted() {
         return json.at("/metadata").has("deletionTimestamp");
     }
 
     public boolean hasFinalizer(String finalizer) {
         return StreamSupport.stream(json.at("/metadata/finalizers").spliterator(), false)
-                .anyMatch(known -> known.asText().equals(finalizer));
+                .anyMatch(existing -> existing.asText().equals(finalizer));
     }
 
     /** Returns whether the object's status has a condition of this type that is {@code True}. */

@@ -12,22 +12,22 @@ import java.util.HexFormat;
  */
 record LabTokens(String administrator, String convoy) {
 
-    static final String CONVOY = "convoy";
+    static final String CONVOY_USER = "convoy";
 
-    private static final int BYTES = 16;
+    private static final int TOKEN_BYTES = 16;
 
     static LabTokens random() {
-        return new LabTokens(token(), token());
+        return new LabTokens(randomToken(), randomToken());
     }
 
-    private static String token() {
-        byte[] bytes = new byte[BYTES];
+    private static String randomToken() {
+        byte[] bytes = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
     /** Returns the content of the API server's static token file. */
-    String file() {
-        return "%s,lab,lab,\"system:masters\"%n%s,%s,%s%n".formatted(administrator, convoy, CONVOY, CONVOY);
+    String toTokenFileContent() {
+        return "%s,lab,lab,\"system:masters\"%n%s,%s,%s%n".formatted(administrator, convoy, CONVOY_USER, CONVOY_USER);
     }
 }

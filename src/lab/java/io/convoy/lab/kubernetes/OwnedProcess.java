@@ -1,8 +1,8 @@
 package io.convoy.lab.kubernetes;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.NodeDirectory;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabWaits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
  */
 final class OwnedProcess implements AutoCloseable {
 
-    private static final String KILL_WITHOUT_OWNER = """
+    private static final String WATCHDOG_SCRIPT = """
             exec 3<&0
             "$@" </dev/null 3<&- & server=$!
             { cat <&3 >/dev/null; kill -9 "$server"; } & watch=$!
@@ -38,11 +38,11 @@ final class OwnedProcess implements AutoCloseable {
     }
 
     static OwnedProcess start(Path log, List<String> command) {
-        List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", KILL_WITHOUT_OWNER, "sh"));
-        words.addAll(command);
+        List<String> shellCommand = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "sh"));
+        shellCommand.addAll(command);
         try {
             Files.createDirectories(log.resolveSibling("."));
-            Process shell = new ProcessBuilder(words)
+            Process shell = new ProcessBuilder(shellCommand)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
@@ -60,14 +60,14 @@ final class OwnedProcess implements AutoCloseable {
      * Waits until the server is ready. If the server exits or the timeout expires, the exception includes the end of
      * its log.
      */
-    void await(String what, Duration limit, BooleanSupplier answers) {
-        boolean ready = Pause.until(limit, () -> !isAlive() || answers.getAsBoolean());
+    void awaitReady(String serverName, Duration timeout, BooleanSupplier isReady) {
+        boolean ready = LabWaits.waitUntil(timeout, () -> !isAlive() || isReady.getAsBoolean());
         if (!ready || !isAlive()) {
             throw new LabException("%s %s:%n%s"
                     .formatted(
-                            what,
-                            ready ? "ended at once" : "did not answer within " + limit.toSeconds() + " s",
-                            NodeDirectory.tail(log)));
+                            serverName,
+                            ready ? "ended at once" : "did not answer within " + timeout.toSeconds() + " s",
+                            LabNodeDirectory.readTail(log)));
         }
     }
 
@@ -80,7 +80,7 @@ final class OwnedProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 }

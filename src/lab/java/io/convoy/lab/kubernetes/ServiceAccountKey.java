@@ -1,7 +1,7 @@
 package io.convoy.lab.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -22,7 +22,7 @@ final class ServiceAccountKey {
 
     static final String ISSUER = "https://kubernetes.default.svc";
 
-    private static final int BITS = 2_048;
+    private static final int KEY_BITS = 2_048;
 
     private final Path directory;
     private final PrivateKey key;
@@ -36,12 +36,12 @@ final class ServiceAccountKey {
     static ServiceAccountKey create(Path directory) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(BITS);
+            generator.initialize(KEY_BITS);
             KeyPair pair = generator.generateKeyPair();
-            ServiceAccountKey created = new ServiceAccountKey(directory, pair.getPrivate());
-            StoredFile.replace(created.privateFile(), pem("PRIVATE KEY", pair.getPrivate()));
-            StoredFile.replace(created.publicFile(), pem("PUBLIC KEY", pair.getPublic()));
-            return created;
+            ServiceAccountKey serviceAccountKey = new ServiceAccountKey(directory, pair.getPrivate());
+            LabFiles.writeAtomically(serviceAccountKey.privateFile(), toPem("PRIVATE KEY", pair.getPrivate()));
+            LabFiles.writeAtomically(serviceAccountKey.publicFile(), toPem("PUBLIC KEY", pair.getPublic()));
+            return serviceAccountKey;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
@@ -55,22 +55,22 @@ final class ServiceAccountKey {
         return directory.resolve("service-accounts.pub");
     }
 
-    private static String pem(String what, Key key) {
+    private static String toPem(String label, Key key) {
         return "-----BEGIN %s-----%n%s%n-----END %s-----%n"
-                .formatted(what, Base64.getMimeEncoder().encodeToString(key.getEncoded()), what);
+                .formatted(label, Base64.getMimeEncoder().encodeToString(key.getEncoded()), label);
     }
 
     /** Returns a signed token for a service account, which is given as its Kubernetes object. */
-    String token(JsonNode account, Instant from, Instant until) {
+    String signToken(JsonNode account, Instant issuedAt, Instant expiresAt) {
         String namespace = account.at("/metadata/namespace").asText();
         String name = account.at("/metadata/name").asText();
-        String claims = StoredFile.json(Map.of(
+        String claims = LabFiles.toJson(Map.of(
                 "iss", ISSUER,
                 "aud", new String[] {ISSUER},
                 "sub", "system:serviceaccount:" + namespace + ":" + name,
-                "iat", from.getEpochSecond(),
-                "nbf", from.getEpochSecond(),
-                "exp", until.getEpochSecond(),
+                "iat", issuedAt.getEpochSecond(),
+                "nbf", issuedAt.getEpochSecond(),
+                "exp", expiresAt.getEpochSecond(),
                 "kubernetes.io",
                         Map.of(
                                 "namespace",
@@ -81,9 +81,9 @@ final class ServiceAccountKey {
                                         name,
                                         "uid",
                                         account.at("/metadata/uid").asText()))));
-        String signed = encode("{\"alg\":\"RS256\",\"typ\":\"JWT\"}".getBytes(StandardCharsets.UTF_8)) + "."
-                + encode(claims.getBytes(StandardCharsets.UTF_8));
-        return signed + "." + encode(sign(signed));
+        String signingInput = encodeBase64Url("{\"alg\":\"RS256\",\"typ\":\"JWT\"}".getBytes(StandardCharsets.UTF_8)) + "."
+                + encodeBase64Url(claims.getBytes(StandardCharsets.UTF_8));
+        return signingInput + "." + encodeBase64Url(sign(signingInput));
     }
 
     private byte[] sign(String text) {
@@ -97,7 +97,7 @@ final class ServiceAccountKey {
         }
     }
 
-    private static String encode(byte[] bytes) {
+    private static String encodeBase64Url(byte[] bytes) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

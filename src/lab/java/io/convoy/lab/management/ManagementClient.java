@@ -3,7 +3,7 @@ package io.convoy.lab.management;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -27,39 +27,39 @@ public record ManagementClient(String address) {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** Starts a rebuild and returns the job's id. An empty source lets the node stream from any datacenter. */
-    public String rebuild(String source) {
+    public String startRebuild(String source) {
         String query = source.isEmpty() ? "" : "?src_dc=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
-        return post("/api/v1/ops/node/rebuild" + query);
+        return submitJob("/api/v1/ops/node/rebuild" + query);
     }
 
     /** Starts decommissioning the node and returns the job's id. */
-    public String decommission() {
-        return post("/api/v1/ops/node/decommission?force=true");
+    public String startDecommission() {
+        return submitJob("/api/v1/ops/node/decommission?force=true");
     }
 
     /** Returns the job's status, or empty if the pod no longer knows the job. */
-    public Optional<JsonNode> job(String id) {
-        HttpResponse<String> answer = send(request("/api/v0/ops/executor/job?job_id=" + id));
-        if (answer.statusCode() == 404) {
+    public Optional<JsonNode> findJob(String id) {
+        HttpResponse<String> response = send(newRequest("/api/v0/ops/executor/job?job_id=" + id));
+        if (response.statusCode() == 404) {
             return Optional.empty();
         }
         try {
-            return Optional.of(JSON.readTree(answer.body()));
+            return Optional.of(JSON.readTree(response.body()));
         } catch (IOException e) {
-            throw new LabException(address + " answered " + answer.body(), e);
+            throw new LabException(address + " answered " + response.body(), e);
         }
     }
 
-    private String post(String path) {
-        HttpResponse<String> answer = send(request(path).POST(BodyPublishers.noBody()));
-        if (answer.statusCode() != 202) {
-            throw new LabException(address + path + " answered " + answer.statusCode());
+    private String submitJob(String path) {
+        HttpResponse<String> response = send(newRequest(path).POST(BodyPublishers.noBody()));
+        if (response.statusCode() != 202) {
+            throw new LabException(address + path + " answered " + response.statusCode());
         }
-        return answer.body();
+        return response.body();
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + address + ":" + ManagementApi.PORT + path))
+    private HttpRequest.Builder newRequest(String path) {
+        return HttpRequest.newBuilder(URI.create("http://" + address + ":" + ManagementApiServer.PORT + path))
                 .timeout(Duration.ofSeconds(20));
     }
 
@@ -69,7 +69,7 @@ public record ManagementClient(String address) {
         } catch (IOException e) {
             throw new LabException("The Management API of " + address + " does not answer", e);
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 }

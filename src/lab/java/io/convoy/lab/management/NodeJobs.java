@@ -18,17 +18,17 @@ import java.util.concurrent.Executors;
 final class NodeJobs implements AutoCloseable {
 
     private final Map<String, ObjectNode> jobs = new ConcurrentHashMap<>();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(NodeJobs::daemon);
+    private final ExecutorService executor = Executors.newSingleThreadExecutor(NodeJobs::newDaemonThread);
     private final Clock clock = Clock.systemUTC();
 
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "lab-management-job");
+    private static Thread newDaemonThread(Runnable action) {
+        Thread thread = new Thread(action, "lab-management-job");
         thread.setDaemon(true);
         return thread;
     }
 
     /** Queues an action and returns its job id. */
-    String start(String type, Runnable work) {
+    String submit(String type, Runnable action) {
         String id = UUID.randomUUID().toString();
         ObjectNode job = JsonNodeFactory.instance
                 .objectNode()
@@ -37,19 +37,19 @@ final class NodeJobs implements AutoCloseable {
                 .put("status", "WAITING")
                 .put("submit_time", clock.millis());
         jobs.put(id, job);
-        thread.execute(() -> jobs.put(id, ended(job, work)));
+        executor.execute(() -> jobs.put(id, runJob(job, action)));
         return id;
     }
 
-    private ObjectNode ended(ObjectNode job, Runnable work) {
-        ObjectNode ended = job.deepCopy();
+    private ObjectNode runJob(ObjectNode job, Runnable action) {
+        ObjectNode finishedJob = job.deepCopy();
         try {
-            work.run();
-            ended.put("status", "COMPLETED");
+            action.run();
+            finishedJob.put("status", "COMPLETED");
         } catch (LabException e) {
-            ended.put("status", "ERROR").put("error", String.valueOf(e.getMessage()));
+            finishedJob.put("status", "ERROR").put("error", String.valueOf(e.getMessage()));
         }
-        return ended.put("end_time", clock.millis());
+        return finishedJob.put("end_time", clock.millis());
     }
 
     /** Returns a job by id. Its status is {@code WAITING} until it ends, even while it runs. */
@@ -59,6 +59,6 @@ final class NodeJobs implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

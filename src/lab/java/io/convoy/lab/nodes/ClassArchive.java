@@ -1,15 +1,15 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.Digest;
-import io.convoy.lab.files.FileGuard;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.NodeDirectory;
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.servers.ServerKind;
-import io.convoy.lab.servers.ServerLook;
+import io.convoy.lab.servers.ServerProbe;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerSoftware;
 import java.io.IOException;
@@ -27,8 +27,8 @@ import org.jboss.logging.Logger;
 final class ClassArchive {
 
     private static final Logger LOG = Logger.getLogger(ClassArchive.class);
-    private static final Duration START_LIMIT = Duration.ofMinutes(5);
-    private static final Duration END_LIMIT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
 
     private final LabHome home;
     private final ServerKind kind;
@@ -42,48 +42,48 @@ final class ClassArchive {
      * Returns the archive, creating it on first use. The result is empty if this kind of server does not benefit from
      * one or if creation failed.
      */
-    Optional<Path> of(ServerSoftware software) {
-        Path archive = home.classArchives().resolve(name(software) + ".jsa");
-        FileGuard.holding(archive, () -> makeUnlessTried(software, archive));
+    Optional<Path> findOrCreate(ServerSoftware software) {
+        Path archive = home.classArchiveDirectory().resolve(archiveNameOf(software) + ".jsa");
+        PathLocks.withLock(archive, () -> createUnlessTried(software, archive));
         return Optional.of(archive).filter(Files::exists);
     }
 
-    private void makeUnlessTried(ServerSoftware software, Path archive) {
-        if (!Files.exists(archive) && !Files.exists(failure(archive))) {
-            make(software, archive);
+    private void createUnlessTried(ServerSoftware software, Path archive) {
+        if (!Files.exists(archive) && !Files.exists(failureMarkerOf(archive))) {
+            createArchive(software, archive);
         }
     }
 
-    private static String name(ServerSoftware software) {
+    private static String archiveNameOf(ServerSoftware software) {
         Digest key = Digest.of(
                 software.jars().fingerprint() + " " + software.java() + " " + System.getProperty("java.vm.version"));
         return software.jars().artifact().fileName() + "-" + key.brief();
     }
 
     /** Returns the path of the file that marks a failed creation, so that later starts do not try again. */
-    private static Path failure(Path archive) {
+    private static Path failureMarkerOf(Path archive) {
         return archive.resolveSibling(archive.getFileName() + ".failed");
     }
 
-    private void make(ServerSoftware software, Path archive) {
-        NodeDirectory directory = new NodeDirectory(archive.resolveSibling(archive.getFileName() + ".run"));
+    private void createArchive(ServerSoftware software, Path archive) {
+        LabNodeDirectory directory = new LabNodeDirectory(archive.resolveSibling(archive.getFileName() + ".run"));
         ServerProcess process = new ServerProcess(directory);
-        Path draft = archive.resolveSibling(archive.getFileName() + ".draft");
+        Path temporaryArchive = archive.resolveSibling(archive.getFileName() + ".draft");
         try {
             // An earlier attempt may have been killed and left its process and files behind.
             process.kill();
             directory.delete();
-            Optional<NodeDescription> node = alone(software);
+            Optional<NodeDescription> node = describeStandaloneNode(software);
             if (node.isPresent()) {
-                run(software, node.get(), directory, draft);
-                Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+                runNodeOnce(software, node.get(), directory, temporaryArchive);
+                Files.move(temporaryArchive, archive, StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (LabException | IOException e) {
             LOG.warnf(
                     e,
                     "No class archive for %s: nodes start without, more slowly",
                     software.jars().artifact());
-            StoredFile.replace(failure(archive), String.valueOf(e.getMessage()));
+            LabFiles.writeAtomically(failureMarkerOf(archive), String.valueOf(e.getMessage()));
         } finally {
             process.kill();
         }
@@ -91,9 +91,9 @@ final class ClassArchive {
     }
 
     /** Describes a single-node cluster, or returns empty if this kind of server does not benefit from an archive. */
-    private Optional<NodeDescription> alone(ServerSoftware software) {
-        String address = LoopbackAddresses.anyFree(kind.ports());
-        return kind.alone(address)
+    private Optional<NodeDescription> describeStandaloneNode(ServerSoftware software) {
+        String address = LoopbackAddresses.findFreeAddress(kind.ports());
+        return kind.standaloneSettings(address)
                 .map(settings -> new NodeDescription(
                         "archive",
                         "node",
@@ -105,23 +105,23 @@ final class ClassArchive {
                         settings));
     }
 
-    private void run(ServerSoftware software, NodeDescription node, NodeDirectory directory, Path draft) {
+    private void runNodeOnce(ServerSoftware software, NodeDescription node, LabNodeDirectory directory, Path temporaryArchive) {
         LOG.infof(
                 "Archiving the classes of %s for faster starts", software.jars().artifact());
         ServerProcess process = new ServerProcess(directory);
         directory.create();
-        process.start(kind.command(node, directory, software, ServerSoftware.archivingInto(draft)), 1);
-        ServerLook look = kind.look(node);
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!look.isReady()) {
+        process.start(kind.prepareCommand(node, directory, software, ServerSoftware.createArchiveOptions(temporaryArchive)), 1);
+        ServerProbe probe = kind.createProbe(node);
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!probe.isReady()) {
             if (System.nanoTime() > deadline || !process.isAlive()) {
-                throw new LabException("The node did not come up: " + directory.lastWords());
+                throw new LabException("The node did not come up: " + directory.readLastLogLines());
             }
-            Pause.millis(200);
+            LabWaits.sleepMillis(200);
         }
         process.terminate();
-        if (!process.endsWithin(END_LIMIT) || !Files.exists(draft)) {
-            throw new LabException("The node left no archive: " + directory.lastWords());
+        if (!process.awaitExit(STOP_TIMEOUT) || !Files.exists(temporaryArchive)) {
+            throw new LabException("The node left no archive: " + directory.readLastLogLines());
         }
     }
 }

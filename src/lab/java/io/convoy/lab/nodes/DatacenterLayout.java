@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 public record DatacenterLayout(
         ClusterName cluster,
         String datacenter,
-        String block,
-        int nodes,
+        String addressPrefix,
+        int nodeCount,
         String version,
         List<String> seeds,
         Map<String, String> settings) {
@@ -31,50 +31,50 @@ public record DatacenterLayout(
     }
 
     /** Returns the layout of a new cluster's first datacenter, with the lab's default Cassandra version. */
-    public static DatacenterLayout first(String cluster, String datacenter, String block, int nodes) {
+    public static DatacenterLayout firstDatacenter(String cluster, String datacenter, String addressPrefix, int nodeCount) {
         return new DatacenterLayout(
-                new ClusterName(cluster), datacenter, block, nodes, LabCluster.USUAL_VERSION, List.of(), Map.of());
+                new ClusterName(cluster), datacenter, addressPrefix, nodeCount, LabCluster.DEFAULT_VERSION, List.of(), Map.of());
     }
 
     /** Returns the layout of another datacenter of this cluster, which uses this datacenter's nodes as seeds. */
-    public DatacenterLayout beside(String otherDatacenter, String otherBlock, int otherNodes) {
-        return new DatacenterLayout(cluster, otherDatacenter, otherBlock, otherNodes, version, addresses(), settings);
+    public DatacenterLayout additionalDatacenter(String otherDatacenter, String otherAddressPrefix, int otherNodeCount) {
+        return new DatacenterLayout(cluster, otherDatacenter, otherAddressPrefix, otherNodeCount, version, addresses(), settings);
     }
 
-    public DatacenterLayout withSettings(Map<String, String> other) {
-        return new DatacenterLayout(cluster, datacenter, block, nodes, version, seeds, other);
+    public DatacenterLayout withSettings(Map<String, String> newSettings) {
+        return new DatacenterLayout(cluster, datacenter, addressPrefix, nodeCount, version, seeds, newSettings);
     }
 
-    public DatacenterLayout withVersion(String other) {
-        return new DatacenterLayout(cluster, datacenter, block, nodes, other, seeds, settings);
+    public DatacenterLayout withVersion(String newVersion) {
+        return new DatacenterLayout(cluster, datacenter, addressPrefix, nodeCount, newVersion, seeds, settings);
     }
 
     public List<String> addresses() {
-        return numbers().mapToObj(this::address).toList();
+        return nodeNumbers().mapToObj(this::addressOf).toList();
     }
 
     public List<NodeOrder> orders() {
-        return numbers().mapToObj(this::order).toList();
+        return nodeNumbers().mapToObj(this::buildOrder).toList();
     }
 
-    private NodeOrder order(int number) {
-        Map<String, String> all = TestClusterSettings.of(cluster.value(), seeds.isEmpty() ? addresses() : seeds);
-        all.putAll(settings);
+    private NodeOrder buildOrder(int number) {
+        Map<String, String> nodeSettings = TestClusterSettings.of(cluster.value(), seeds.isEmpty() ? addresses() : seeds);
+        nodeSettings.putAll(settings);
         return new NodeOrder(
                 cluster,
                 datacenter.replace('_', '-') + "-" + number,
                 new NodeOrder.Placement(datacenter, "r" + number, Optional.empty()),
-                Optional.of(address(number)),
+                Optional.of(addressOf(number)),
                 "cassandra",
                 version,
-                all);
+                nodeSettings);
     }
 
-    private IntStream numbers() {
-        return IntStream.rangeClosed(1, nodes);
+    private IntStream nodeNumbers() {
+        return IntStream.rangeClosed(1, nodeCount);
     }
 
-    private String address(int number) {
-        return block + "." + number;
+    private String addressOf(int number) {
+        return addressPrefix + "." + number;
     }
 }

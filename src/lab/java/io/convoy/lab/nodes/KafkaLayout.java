@@ -2,9 +2,9 @@ package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.lab.servers.KafkaId;
-import io.convoy.lab.servers.KafkaKind;
-import io.convoy.lab.servers.KafkaSettings;
+import io.convoy.lab.servers.DeterministicKafkaIds;
+import io.convoy.lab.servers.KafkaServerKind;
+import io.convoy.lab.servers.KafkaNodeSettings;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.provision.NodeOrder;
@@ -28,15 +28,15 @@ public record KafkaLayout(
         ClusterName cluster, Brokers brokers, List<String> controllers, Map<String, String> settings) {
 
     /** The Kafka version that labs run by default. */
-    public static final String USUAL_VERSION = "4.3.1";
+    public static final String DEFAULT_VERSION = "4.3.1";
 
-    private static final int FIRST_ID_APART = 100;
+    private static final int NODE_ID_OFFSET = 100;
 
     /**
      * The broker settings that apply unless {@link #settings} overrides them. The internal topics have few partitions,
      * so that they migrate quickly.
      */
-    private static final Map<String, String> TEST_CLUSTER = Map.of(
+    private static final Map<String, String> DEFAULT_SETTINGS = Map.of(
             "auto.create.topics.enable", "false",
             "default.replication.factor", "3",
             "group.initial.rebalance.delay.ms", "0",
@@ -57,34 +57,34 @@ public record KafkaLayout(
      * @param firstId the node id of the first broker
      * @param racks the number of racks, which are assigned round-robin, or 0 for brokers without {@code broker.rack}
      */
-    public record Brokers(String datacenter, String block, int count, int firstId, String version, int racks) {
+    public record Brokers(String datacenter, String addressPrefix, int count, int firstId, String version, int racks) {
 
         private List<String> addresses() {
-            return numbers().mapToObj(this::address).toList();
+            return nodeNumbers().mapToObj(this::addressOf).toList();
         }
 
-        private IntStream numbers() {
+        private IntStream nodeNumbers() {
             return IntStream.rangeClosed(1, count);
         }
 
-        private String address(int number) {
-            return block + "." + number;
+        private String addressOf(int number) {
+            return addressPrefix + "." + number;
         }
 
-        private String rack(int number) {
+        private String rackOf(int number) {
             return datacenter + "-r" + ((number - 1) % Math.max(1, racks) + 1);
         }
 
-        private int id(int number) {
+        private int nodeIdOf(int number) {
             return firstId + number - 1;
         }
     }
 
     /** Returns the layout of a new cluster with the default version and node ids from 1. */
-    public static KafkaLayout first(String cluster, String datacenter, String block, int brokers) {
+    public static KafkaLayout newCluster(String cluster, String datacenter, String addressPrefix, int brokerCount) {
         return new KafkaLayout(
                 new ClusterName(cluster),
-                new Brokers(datacenter, block, brokers, 1, USUAL_VERSION, brokers),
+                new Brokers(datacenter, addressPrefix, brokerCount, 1, DEFAULT_VERSION, brokerCount),
                 List.of(),
                 Map.of());
     }
@@ -93,14 +93,14 @@ public record KafkaLayout(
      * Returns the layout of additional nodes in another datacenter. Their node ids are 100 higher, and they join the
      * quorum as observers.
      */
-    public KafkaLayout beside(String datacenter, String block, int count) {
-        Brokers others =
-                new Brokers(datacenter, block, count, brokers.firstId() + FIRST_ID_APART, brokers.version(), count);
-        return new KafkaLayout(cluster, others, controllerEndpoints(), settings);
+    public KafkaLayout additionalDatacenter(String datacenter, String addressPrefix, int count) {
+        Brokers newBrokers =
+                new Brokers(datacenter, addressPrefix, count, brokers.firstId() + NODE_ID_OFFSET, brokers.version(), count);
+        return new KafkaLayout(cluster, newBrokers, controllerEndpoints(), settings);
     }
 
-    public KafkaLayout withSettings(Map<String, String> other) {
-        return new KafkaLayout(cluster, brokers, controllers, other);
+    public KafkaLayout withSettings(Map<String, String> newSettings) {
+        return new KafkaLayout(cluster, brokers, controllers, newSettings);
     }
 
     /**
@@ -108,24 +108,24 @@ public record KafkaLayout(
      *
      * @param connectString the value of {@code zookeeper.connect}, in the form {@code address:port,…/chroot}
      */
-    public KafkaLayout onZooKeeper(String connect) {
-        Brokers old = new Brokers(
+    public KafkaLayout onZooKeeper(String connectString) {
+        Brokers zooKeeperBrokers = new Brokers(
                 brokers.datacenter(),
-                brokers.block(),
+                brokers.addressPrefix(),
                 brokers.count(),
                 brokers.firstId(),
                 ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER,
                 brokers.racks());
-        Map<String, String> all = new TreeMap<>(settings);
-        all.put(KafkaSettings.ZOOKEEPER, connect);
-        return new KafkaLayout(cluster, old, List.of(), all);
+        Map<String, String> nodeSettings = new TreeMap<>(settings);
+        nodeSettings.put(KafkaNodeSettings.ZOOKEEPER, connectString);
+        return new KafkaLayout(cluster, zooKeeperBrokers, List.of(), nodeSettings);
     }
 
     /** Returns the same nodes, alternating between two availability zones. */
     public KafkaLayout inTwoZones() {
-        Brokers zoned = new Brokers(
-                brokers.datacenter(), brokers.block(), brokers.count(), brokers.firstId(), brokers.version(), 2);
-        return new KafkaLayout(cluster, zoned, controllers, settings);
+        Brokers zonedBrokers = new Brokers(
+                brokers.datacenter(), brokers.addressPrefix(), brokers.count(), brokers.firstId(), brokers.version(), 2);
+        return new KafkaLayout(cluster, zonedBrokers, controllers, settings);
     }
 
     /** Returns the same nodes as dedicated controllers. */
@@ -134,39 +134,39 @@ public record KafkaLayout(
     }
 
     /** Returns the same nodes as dedicated brokers that use the given layout's controllers. */
-    public KafkaLayout ledBy(KafkaLayout quorum) {
+    public KafkaLayout asBrokersOf(KafkaLayout quorum) {
         return withRoles("broker", quorum.controllerEndpoints());
     }
 
     private KafkaLayout withRoles(String roles, List<String> quorum) {
-        Map<String, String> all = new TreeMap<>(settings);
-        all.put(KafkaSettings.ROLES, roles);
-        return new KafkaLayout(cluster, brokers, quorum, all);
+        Map<String, String> nodeSettings = new TreeMap<>(settings);
+        nodeSettings.put(KafkaNodeSettings.ROLES, roles);
+        return new KafkaLayout(cluster, brokers, quorum, nodeSettings);
     }
 
     /** Returns the same nodes with JMX enabled on each node's own address. */
     public KafkaLayout withJmx() {
-        Map<String, String> all = new TreeMap<>(settings);
-        all.put(KafkaSettings.JMX_PORT, Integer.toString(LoopbackDaemon.JMX_PORT));
-        return new KafkaLayout(cluster, brokers, controllers, all);
+        Map<String, String> nodeSettings = new TreeMap<>(settings);
+        nodeSettings.put(KafkaNodeSettings.JMX_PORT, Integer.toString(LoopbackDaemon.JMX_PORT));
+        return new KafkaLayout(cluster, brokers, controllers, nodeSettings);
     }
 
     public boolean hasJmx() {
-        return settings.containsKey(KafkaSettings.JMX_PORT);
+        return settings.containsKey(KafkaNodeSettings.JMX_PORT);
     }
 
     /**
      * Returns the same nodes with a static quorum, whose voters are listed in the configuration as before Kafka 3.9.
      */
     public KafkaLayout withStaticQuorum() {
-        Map<String, String> all = new TreeMap<>(settings);
-        all.put(
-                KafkaSettings.VOTERS,
-                brokers.numbers()
-                        .mapToObj(number -> brokers.id(number) + "@"
-                                + new Endpoint(brokers.address(number), KafkaKind.CONTROLLER_PORT))
+        Map<String, String> nodeSettings = new TreeMap<>(settings);
+        nodeSettings.put(
+                KafkaNodeSettings.VOTERS,
+                brokers.nodeNumbers()
+                        .mapToObj(number -> brokers.nodeIdOf(number) + "@"
+                                + new Endpoint(brokers.addressOf(number), KafkaServerKind.CONTROLLER_PORT))
                         .collect(Collectors.joining(",")));
-        return new KafkaLayout(cluster, brokers, controllers, all);
+        return new KafkaLayout(cluster, brokers, controllers, nodeSettings);
     }
 
     public List<String> addresses() {
@@ -176,68 +176,68 @@ public record KafkaLayout(
     /** Returns the value of {@code bootstrap.servers} for clients. */
     public String bootstrapServers() {
         return addresses().stream()
-                .map(address -> new Endpoint(address, KafkaKind.BROKER_PORT).toString())
+                .map(address -> new Endpoint(address, KafkaServerKind.BROKER_PORT).toString())
                 .collect(Collectors.joining(","));
     }
 
     public List<NodeOrder> orders() {
-        return brokers.numbers().mapToObj(this::order).toList();
+        return brokers.nodeNumbers().mapToObj(this::buildOrder).toList();
     }
 
-    private NodeOrder order(int number) {
+    private NodeOrder buildOrder(int number) {
         return new NodeOrder(
                 cluster,
                 brokers.datacenter().replace('_', '-') + "-" + number,
-                new NodeOrder.Placement(brokers.datacenter(), brokers.rack(number), Optional.empty()),
-                Optional.of(brokers.address(number)),
+                new NodeOrder.Placement(brokers.datacenter(), brokers.rackOf(number), Optional.empty()),
+                Optional.of(brokers.addressOf(number)),
                 "kafka",
                 brokers.version(),
-                settings(number));
+                settingsOf(number));
     }
 
-    private Map<String, String> settings(int number) {
-        Map<String, String> all = new TreeMap<>(settings);
-        TEST_CLUSTER.forEach(all::putIfAbsent);
-        all.putIfAbsent(KafkaSettings.NODE_ID, Integer.toString(brokers.id(number)));
-        if (!all.containsKey(KafkaSettings.ZOOKEEPER)) {
-            addQuorum(all);
+    private Map<String, String> settingsOf(int number) {
+        Map<String, String> nodeSettings = new TreeMap<>(settings);
+        DEFAULT_SETTINGS.forEach(nodeSettings::putIfAbsent);
+        nodeSettings.putIfAbsent(KafkaNodeSettings.NODE_ID, Integer.toString(brokers.nodeIdOf(number)));
+        if (!nodeSettings.containsKey(KafkaNodeSettings.ZOOKEEPER)) {
+            addQuorumSettings(nodeSettings);
         }
-        new KafkaSettings(all).plainListeners(brokers.address(number)).forEach(all::putIfAbsent);
+        new KafkaNodeSettings(nodeSettings).plainListeners(brokers.addressOf(number)).forEach(nodeSettings::putIfAbsent);
         if (brokers.racks() > 0) {
-            all.putIfAbsent("broker.rack", brokers.rack(number));
+            nodeSettings.putIfAbsent("broker.rack", brokers.rackOf(number));
         }
-        return all;
+        return nodeSettings;
     }
 
-    private void addQuorum(Map<String, String> all) {
-        all.putIfAbsent(KafkaSettings.CLUSTER_ID, KafkaId.derivedFrom(cluster.value()));
-        all.putIfAbsent(KafkaSettings.ROLES, KafkaSettings.BOTH_ROLES);
+    private void addQuorumSettings(Map<String, String> nodeSettings) {
+        nodeSettings.putIfAbsent(KafkaNodeSettings.CLUSTER_ID, DeterministicKafkaIds.derivedFrom(cluster.value()));
+        nodeSettings.putIfAbsent(KafkaNodeSettings.ROLES, KafkaNodeSettings.BOTH_ROLES);
         // Include this layout's own controllers, because only they remain if a node restarts after the others are
         // retired.
-        all.putIfAbsent(
-                KafkaSettings.BOOTSTRAP_CONTROLLERS,
-                Stream.concat(controllers.stream(), isLed() ? Stream.empty() : controllerEndpoints().stream())
+        nodeSettings.putIfAbsent(
+                KafkaNodeSettings.BOOTSTRAP_CONTROLLERS,
+                Stream.concat(controllers.stream(), isBrokerOnly() ? Stream.empty() : controllerEndpoints().stream())
                         .collect(Collectors.joining(",")));
-        if (controllers.isEmpty() && !all.containsKey(KafkaSettings.VOTERS)) {
-            all.putIfAbsent(KafkaSettings.INITIAL_CONTROLLERS, initialControllers());
+        if (controllers.isEmpty() && !nodeSettings.containsKey(KafkaNodeSettings.VOTERS)) {
+            nodeSettings.putIfAbsent(KafkaNodeSettings.INITIAL_CONTROLLERS, initialControllers());
         }
     }
 
-    private boolean isLed() {
-        return "broker".equals(settings.get(KafkaSettings.ROLES));
+    private boolean isBrokerOnly() {
+        return "broker".equals(settings.get(KafkaNodeSettings.ROLES));
     }
 
     private List<String> controllerEndpoints() {
         return addresses().stream()
-                .map(address -> new Endpoint(address, KafkaKind.CONTROLLER_PORT).toString())
+                .map(address -> new Endpoint(address, KafkaServerKind.CONTROLLER_PORT).toString())
                 .toList();
     }
 
     private String initialControllers() {
-        return brokers.numbers().mapToObj(this::initialController).collect(Collectors.joining(","));
+        return brokers.nodeNumbers().mapToObj(this::initialController).collect(Collectors.joining(","));
     }
 
     private String initialController(int number) {
-        return KafkaSettings.initialController(brokers.id(number), brokers.address(number));
+        return KafkaNodeSettings.initialController(brokers.nodeIdOf(number), brokers.addressOf(number));
     }
 }

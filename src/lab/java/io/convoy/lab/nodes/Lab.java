@@ -1,10 +1,10 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.files.FileGuard;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.RecordedProcess;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.software.LabHome;
 import io.convoy.provision.NodeOrder;
 import java.nio.file.Path;
@@ -23,12 +23,12 @@ public final class Lab implements AutoCloseable {
 
     private final LabHome home;
     private final LabDirectory directory;
-    private final Thread atExit;
+    private final Thread shutdownHook;
 
     private Lab(LabHome home, LabDirectory directory) {
         this.home = home;
         this.directory = directory;
-        this.atExit = new Thread(this::endNodes, "lab-end");
+        this.shutdownHook = new Thread(this::killNodes, "lab-end");
     }
 
     /**
@@ -37,23 +37,23 @@ public final class Lab implements AutoCloseable {
      */
     public static Lab open(LabHome home, Path root) {
         LabDirectory directory = new LabDirectory(root);
-        LabRegister register = new LabRegister(home);
-        register.sweep();
-        FileGuard.holding(directory.owner(), () -> own(directory));
-        register.add(directory);
+        LabRegistry registry = new LabRegistry(home);
+        registry.cleanUpAbandonedLabs();
+        PathLocks.withLock(directory.ownerFile(), () -> claimOwnership(directory));
+        registry.add(directory);
         Lab lab = new Lab(home, directory);
-        Runtime.getRuntime().addShutdownHook(lab.atExit);
-        lab.endNodes();
+        Runtime.getRuntime().addShutdownHook(lab.shutdownHook);
+        lab.killNodes();
         return lab;
     }
 
-    private static void own(LabDirectory directory) {
-        Optional<RecordedProcess> owner = StoredFile.read(directory.owner(), RecordedProcess.class);
+    private static void claimOwnership(LabDirectory directory) {
+        Optional<RecordedProcess> owner = LabFiles.read(directory.ownerFile(), RecordedProcess.class);
         if (owner.filter(RecordedProcess::isAlive).isPresent()) {
             throw new LabException("The lab in %s belongs to process %d, which runs; end it or use another directory"
                     .formatted(directory.root(), owner.get().pid()));
         }
-        StoredFile.replace(directory.owner(), RecordedProcess.current());
+        LabFiles.writeAtomically(directory.ownerFile(), RecordedProcess.current());
     }
 
     public LabHome home() {
@@ -68,27 +68,27 @@ public final class Lab implements AutoCloseable {
      * Defines a Cassandra cluster's nodes without starting them. Orders without an address are assigned one, and data
      * from an earlier run is reused.
      */
-    public LabCluster cassandra(ClusterName name, List<NodeOrder> orders) {
-        return cluster(name, orders);
+    public LabCluster defineCassandraCluster(ClusterName name, List<NodeOrder> orders) {
+        return defineCluster(name, orders);
     }
 
     /**
      * Defines a Kafka cluster's brokers and controllers without starting them, like {@link #defineCassandraCluster}.
      */
-    public LabCluster kafka(ClusterName name, List<NodeOrder> orders) {
-        return cluster(name, orders);
+    public LabCluster defineKafkaCluster(ClusterName name, List<NodeOrder> orders) {
+        return defineCluster(name, orders);
     }
 
     /**
      * Defines the servers of a ZooKeeper ensemble. The name is that of the cluster in whose directory they are stored.
      */
-    public LabCluster zookeeper(ClusterName name, List<NodeOrder> orders) {
-        return cluster(name, orders);
+    public LabCluster defineZooKeeperEnsemble(ClusterName name, List<NodeOrder> orders) {
+        return defineCluster(name, orders);
     }
 
-    private LabCluster cluster(ClusterName name, List<NodeOrder> orders) {
+    private LabCluster defineCluster(ClusterName name, List<NodeOrder> orders) {
         return new LabCluster(
-                name, home, orders.stream().map(directory::nodeFor).toList());
+                name, home, orders.stream().map(directory::registerNode).toList());
     }
 
     /** Returns a provisioner for this lab. A provisioner in another process with the same directory is equivalent. */
@@ -97,27 +97,27 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Kills every node and deletes its files. */
-    public void clear() {
+    public void deleteAllNodes() {
         directory.nodes().forEach(LabNode::retire);
     }
 
     /** Kills every node and gives up ownership. The nodes' data is kept. */
     @Override
     public void close() {
-        endNodes();
-        StoredFile.deleteTree(directory.owner());
-        new LabRegister(home).remove(directory);
-        Runtime.getRuntime().removeShutdownHook(atExit);
+        killNodes();
+        LabFiles.deleteTree(directory.ownerFile());
+        new LabRegistry(home).remove(directory);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }
 
-    private void endNodes() {
-        endNodes(directory);
+    private void killNodes() {
+        killNodes(directory);
     }
 
     /**
      * Kills all nodes in parallel. A graceful shutdown takes several seconds per node, and the lab's data has no value.
      */
-    static void endNodes(LabDirectory directory) {
+    static void killNodes(LabDirectory directory) {
         directory.nodes().parallelStream().filter(LabNode::isRunning).forEach(node -> {
             LOG.infof("Killing %s", node);
             node.process().kill();

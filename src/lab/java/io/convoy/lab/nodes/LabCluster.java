@@ -3,7 +3,7 @@ package io.convoy.lab.nodes;
 import io.convoy.base.ClusterName;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerSoftware;
@@ -15,16 +15,16 @@ import java.util.Map;
 public final class LabCluster {
 
     /** The Cassandra version that labs run by default. */
-    public static final String USUAL_VERSION = "5.0.9";
+    public static final String DEFAULT_VERSION = "5.0.9";
 
     /**
      * Settings that stop Cassandra from flushing a dozen tables at each schema change, which is most of a small node's
      * work. Use them only for nodes that are never killed.
      */
-    public static final Map<String, String> NEVER_KILLED =
+    public static final Map<String, String> SKIP_SCHEMA_FLUSH_SETTINGS =
             Map.of("-Dcassandra.test.flush_local_schema_changes", "false");
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(8);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(8);
 
     private final ClusterName name;
     private final LabHome home;
@@ -44,7 +44,7 @@ public final class LabCluster {
         return nodes;
     }
 
-    public LabNode node(String node) {
+    public LabNode requireNode(String node) {
         return nodes.stream()
                 .filter(candidate -> candidate.name().equals(node))
                 .findFirst()
@@ -57,28 +57,28 @@ public final class LabCluster {
 
     /** Starts all nodes in parallel and waits until each serves clients and sees all the others. */
     public void start() {
-        ServerSoftware software = software();
+        ServerSoftware software = prepareSoftware();
         nodes.forEach(node -> node.start(software));
-        nodes.forEach(node -> node.awaitReady(START_LIMIT));
-        awaitTogether(nodes.stream().map(LabNode::description).toList());
+        nodes.forEach(node -> node.awaitReady(START_TIMEOUT));
+        awaitClusterFormed(nodes.stream().map(LabNode::description).toList());
     }
 
-    private void awaitTogether(List<NodeDescription> started) {
-        if (!Pause.until(START_LIMIT, () -> kind().apart(started).isEmpty())) {
-            kind().apart(started).ifPresent(reason -> {
+    private void awaitClusterFormed(List<NodeDescription> startedNodes) {
+        if (!LabWaits.waitUntil(START_TIMEOUT, () -> kind().findMembershipProblem(startedNodes).isEmpty())) {
+            kind().findMembershipProblem(startedNodes).ifPresent(reason -> {
                 throw new LabException(reason);
             });
         }
     }
 
     /** Starts one node with its existing data and waits until it is ready. */
-    public void start(LabNode node) {
-        node.start(software());
-        node.awaitReady(START_LIMIT);
+    public void startNode(LabNode node) {
+        node.start(prepareSoftware());
+        node.awaitReady(START_TIMEOUT);
     }
 
-    private ServerSoftware software() {
-        return new ServerRelease(kind(), nodes.get(0).description().version()).prepare(home);
+    private ServerSoftware prepareSoftware() {
+        return new ServerRelease(kind(), nodes.get(0).description().version()).prepareSoftware(home);
     }
 
     private ServerKind kind() {

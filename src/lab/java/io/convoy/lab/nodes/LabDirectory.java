@@ -1,11 +1,11 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.files.FileGuard;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.NodeDirectory;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.provision.NodeOrder;
 import java.io.IOException;
@@ -30,49 +30,49 @@ public record LabDirectory(Path root) {
 
     /** Returns every node that has a directory, running or not, ordered by cluster and name. */
     public List<LabNode> nodes() {
-        return children(root)
-                .flatMap(LabDirectory::children)
-                .flatMap(path -> known(new NodeDirectory(path)).stream())
+        return listSubdirectories(root)
+                .flatMap(LabDirectory::listSubdirectories)
+                .flatMap(path -> loadNode(new LabNodeDirectory(path)).stream())
                 .toList();
     }
 
-    public Optional<LabNode> node(String cluster, String name) {
-        return known(directory(cluster, name));
+    public Optional<LabNode> findNode(String cluster, String name) {
+        return loadNode(nodeDirectoryOf(cluster, name));
     }
 
     /**
      * Stores and returns the node for an order. A known node keeps its address. A new node gets the ordered address, or
      * else one from its cluster's loopback block.
      */
-    LabNode nodeFor(NodeOrder order) {
-        NodeDirectory directory = directory(order.cluster().value(), order.node());
-        return FileGuard.holding(root.resolve("addresses"), () -> remember(order, directory));
+    LabNode registerNode(NodeOrder order) {
+        LabNodeDirectory directory = nodeDirectoryOf(order.cluster().value(), order.node());
+        return PathLocks.withLock(root.resolve("addresses"), () -> storeDescription(order, directory));
     }
 
-    private LabNode remember(NodeOrder order, NodeDirectory directory) {
+    private LabNode storeDescription(NodeOrder order, LabNodeDirectory directory) {
         String address =
-                known(directory).map(LabNode::address).or(order::address).orElseGet(() -> freeAddress(order));
-        NodeDescription description = NodeDescription.of(completed(order), address);
+                loadNode(directory).map(LabNode::address).or(order::address).orElseGet(() -> assignAddress(order));
+        NodeDescription description = NodeDescription.of(withImageSettings(order), address);
         directory.create();
-        StoredFile.replace(directory.description(), description);
+        LabFiles.writeAtomically(directory.descriptionFile(), description);
         return new LabNode(description, directory);
     }
 
     /** The default settings of a cluster's nodes, which an order can override. They model a team's machine image. */
-    record Image(Map<String, String> settings) {}
+    record MachineImage(Map<String, String> settings) {}
 
     /** Sets the default settings for every node of the cluster that any process creates from now on. */
-    public void configure(ClusterName cluster, Map<String, String> settings) {
-        StoredFile.replace(image(cluster), new Image(settings));
+    public void setMachineImage(ClusterName cluster, Map<String, String> settings) {
+        LabFiles.writeAtomically(machineImageFile(cluster), new MachineImage(settings));
     }
 
-    private Path image(ClusterName cluster) {
+    private Path machineImageFile(ClusterName cluster) {
         return root.resolve(cluster + ".image.json");
     }
 
-    private NodeOrder completed(NodeOrder order) {
+    private NodeOrder withImageSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
-        StoredFile.read(image(order.cluster()), Image.class)
+        LabFiles.read(machineImageFile(order.cluster()), MachineImage.class)
                 .ifPresent(image -> image.settings().forEach(settings::putIfAbsent));
         return new NodeOrder(
                 order.cluster(),
@@ -84,28 +84,28 @@ public record LabDirectory(Path root) {
                 settings);
     }
 
-    private String freeAddress(NodeOrder order) {
+    private String assignAddress(NodeOrder order) {
         List<String> contacts = ServerKind.find(order.software())
-                .map(kind -> kind.contacts(order.settings()))
+                .map(kind -> kind.contactAddresses(order.settings()))
                 .orElse(List.of());
         return new LoopbackAddresses(nodes().stream().map(LabNode::description).toList())
-                .assign(order.cluster().value(), order.placement().datacenter(), contacts);
+                .assignAddress(order.cluster().value(), order.placement().datacenter(), contacts);
     }
 
-    Path owner() {
+    Path ownerFile() {
         return root.resolve("owner.json");
     }
 
-    private NodeDirectory directory(String cluster, String node) {
-        return new NodeDirectory(root.resolve(cluster).resolve(node));
+    private LabNodeDirectory nodeDirectoryOf(String cluster, String node) {
+        return new LabNodeDirectory(root.resolve(cluster).resolve(node));
     }
 
-    private static Optional<LabNode> known(NodeDirectory directory) {
-        return StoredFile.read(directory.description(), NodeDescription.class)
+    private static Optional<LabNode> loadNode(LabNodeDirectory directory) {
+        return LabFiles.read(directory.descriptionFile(), NodeDescription.class)
                 .map(description -> new LabNode(description, directory));
     }
 
-    private static Stream<Path> children(Path directory) {
+    private static Stream<Path> listSubdirectories(Path directory) {
         if (!Files.isDirectory(directory)) {
             return Stream.of();
         }

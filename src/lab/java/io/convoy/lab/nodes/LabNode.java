@@ -1,14 +1,14 @@
 package io.convoy.lab.nodes;
 
-import io.convoy.lab.files.FileGuard;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.NodeDirectory;
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.servers.ServerKind;
-import io.convoy.lab.servers.ServerLook;
+import io.convoy.lab.servers.ServerProbe;
 import io.convoy.lab.software.ServerSoftware;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,21 +21,21 @@ import org.jboss.logging.Logger;
 public final class LabNode {
 
     private static final Logger LOG = Logger.getLogger(LabNode.class);
-    private static final Duration POLITE_END = Duration.ofSeconds(10);
-    private static final long LOOK_AGAIN_MILLIS = 250;
+    private static final Duration GRACEFUL_STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final long POLL_INTERVAL_MILLIS = 250;
 
     private final NodeDescription description;
-    private final NodeDirectory directory;
+    private final LabNodeDirectory directory;
     private final ServerProcess process;
     private final ServerKind kind;
-    private final ServerLook look;
+    private final ServerProbe probe;
 
-    LabNode(NodeDescription description, NodeDirectory directory) {
+    LabNode(NodeDescription description, LabNodeDirectory directory) {
         this.description = description;
         this.directory = directory;
         this.process = new ServerProcess(directory);
         this.kind = ServerKind.of(description);
-        this.look = kind.look(description);
+        this.probe = kind.createProbe(description);
     }
 
     public String name() {
@@ -50,7 +50,7 @@ public final class LabNode {
         return description;
     }
 
-    NodeDirectory directory() {
+    LabNodeDirectory directory() {
         return directory;
     }
 
@@ -60,7 +60,7 @@ public final class LabNode {
 
     /** Returns the process id while the process is running or suspended. */
     public Optional<Long> pid() {
-        return process.find().map(ProcessHandle::pid);
+        return process.findHandle().map(ProcessHandle::pid);
     }
 
     public boolean isRunning() {
@@ -69,17 +69,17 @@ public final class LabNode {
 
     /** Returns whether the node serves clients and is a full member of its cluster. */
     public boolean isReady() {
-        return isRunning() && look.isReady();
+        return isRunning() && probe.isReady();
     }
 
     /** Describes what the node is still doing during startup, or returns empty once there is nothing to wait for. */
-    Optional<String> comingUp() {
-        return look.comingUp();
+    Optional<String> describeStartup() {
+        return probe.describeStartup();
     }
 
     /** Launches the node with its existing data unless it is running. The method returns before the node is ready. */
     public void start(ServerSoftware software) {
-        FileGuard.holding(directory.path(), () -> start(software, 1));
+        PathLocks.withLock(directory.path(), () -> start(software, 1));
     }
 
     /**
@@ -92,34 +92,34 @@ public final class LabNode {
         }
         LoopbackAddresses.requireFree(name(), address(), kind.ports());
         directory.create();
-        StoredFile.replace(directory.description(), description);
-        ProcessHandle started =
-                process.start(kind.command(description, directory, software, software.sharing()), attempt);
-        LOG.infof("Started %s on %s as process %s", directory.label(), address(), started.pid());
+        LabFiles.writeAtomically(directory.descriptionFile(), description);
+        ProcessHandle handle =
+                process.start(kind.prepareCommand(description, directory, software, software.useArchiveOptions()), attempt);
+        LOG.infof("Started %s on %s as process %s", directory.label(), address(), handle.pid());
     }
 
     /**
      * Waits until the node is ready. If the node dies or the timeout expires, the exception includes the end of its
      * log.
      */
-    public void awaitReady(Duration limit) {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!look.isReady()) {
+    public void awaitReady(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!probe.isReady()) {
             if (!process.isAlive()) {
                 throw new LabException(
-                        "%s ended before it was ready:%n%s".formatted(directory.label(), directory.lastWords()));
+                        "%s ended before it was ready:%n%s".formatted(directory.label(), directory.readLastLogLines()));
             }
             if (System.nanoTime() > deadline) {
                 throw new LabException("%s was not ready after %ds (%s):%n%s"
                         .formatted(
                                 directory.label(),
-                                limit.toSeconds(),
-                                look.comingUp().orElse("it is up"),
-                                directory.lastWords()));
+                                timeout.toSeconds(),
+                                probe.describeStartup().orElse("it is up"),
+                                directory.readLastLogLines()));
             }
-            Pause.millis(LOOK_AGAIN_MILLIS);
+            LabWaits.sleepMillis(POLL_INTERVAL_MILLIS);
         }
-        process.noteReady();
+        process.recordReady();
     }
 
     /**
@@ -127,7 +127,7 @@ public final class LabNode {
      */
     public void stop() {
         process.terminate();
-        if (!process.endsWithin(POLITE_END)) {
+        if (!process.awaitExit(GRACEFUL_STOP_TIMEOUT)) {
             process.kill();
         }
     }
@@ -148,10 +148,10 @@ public final class LabNode {
 
     /** Kills the node and deletes its files. */
     public void retire() {
-        FileGuard.holding(directory.path(), this::endAndDelete);
+        PathLocks.withLock(directory.path(), this::killAndDelete);
     }
 
-    private void endAndDelete() {
+    private void killAndDelete() {
         process.kill();
         directory.delete();
     }

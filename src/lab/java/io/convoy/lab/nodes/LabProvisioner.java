@@ -1,8 +1,8 @@
 package io.convoy.lab.nodes;
 
-import io.convoy.lab.files.FileGuard;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Launch;
+import io.convoy.lab.files.ServerLaunch;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerSoftware;
@@ -24,14 +24,14 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LabProvisioner implements Provisioner {
 
-    private static final int ATTEMPTS = 5;
-    private static final Duration AT_HAND = Duration.ofMillis(500);
-    private static final Duration POLITE_END = Duration.ofSeconds(5);
+    private static final int MAX_START_ATTEMPTS = 5;
+    private static final Duration SOFTWARE_WAIT = Duration.ofMillis(500);
+    private static final Duration GRACEFUL_STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final LabHome home;
     private final LabDirectory directory;
-    private final ConcurrentMap<ServerRelease, CompletableFuture<ServerSoftware>> software = new ConcurrentHashMap<>();
-    private final ConcurrentMap<Path, Long> askedToEndAtNanos = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ServerRelease, CompletableFuture<ServerSoftware>> softwareByRelease = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Path, Long> stopRequestedAtNanos = new ConcurrentHashMap<>();
 
     public LabProvisioner(LabHome home, Path labDirectory) {
         this.home = home;
@@ -39,36 +39,36 @@ public final class LabProvisioner implements Provisioner {
     }
 
     @Override
-    public ProvisionState look(NodeOrder order) {
-        Optional<LabNode> node = directory.node(order.cluster().value(), order.node());
+    public ProvisionState readState(NodeOrder order) {
+        Optional<LabNode> node = directory.findNode(order.cluster().value(), order.node());
         return node.isEmpty() ? new ProvisionState.Absent() : stateOf(node.get());
     }
 
     @Override
     public ProvisionState provide(NodeOrder order) {
         return ServerKind.find(order.software())
-                .map(kind -> provide(order, new ServerRelease(kind, order.version())))
+                .map(kind -> provideRelease(order, new ServerRelease(kind, order.version())))
                 .orElseGet(() ->
-                        new ProvisionState.Failed("This lab runs " + ServerKind.known() + ", not " + order.software()));
+                        new ProvisionState.Failed("This lab runs " + ServerKind.describeSupportedSoftware() + ", not " + order.software()));
     }
 
-    private ProvisionState provide(NodeOrder order, ServerRelease release) {
-        Optional<LabNode> running =
-                directory.node(order.cluster().value(), order.node()).filter(LabNode::isRunning);
-        if (running.isPresent()) {
-            return stateOf(running.get());
+    private ProvisionState provideRelease(NodeOrder order, ServerRelease release) {
+        Optional<LabNode> runningNode =
+                directory.findNode(order.cluster().value(), order.node()).filter(LabNode::isRunning);
+        if (runningNode.isPresent()) {
+            return stateOf(runningNode.get());
         }
-        CompletableFuture<ServerSoftware> prepared = software.computeIfAbsent(
+        CompletableFuture<ServerSoftware> preparedSoftware = softwareByRelease.computeIfAbsent(
                 release,
-                wanted -> CompletableFuture.supplyAsync(() -> wanted.prepare(home), LabProvisioner::inBackground));
-        if (!isDoneSoon(prepared)) {
+                missingRelease -> CompletableFuture.supplyAsync(() -> missingRelease.prepareSoftware(home), LabProvisioner::runInBackground));
+        if (!completesQuickly(preparedSoftware)) {
             return new ProvisionState.Underway("Fetching " + release);
         }
         try {
-            return provide(directory.nodeFor(order), prepared.join());
+            return startWithLock(directory.registerNode(order), preparedSoftware.join());
         } catch (CompletionException e) {
             // Forget the failure, so that the next call tries again.
-            software.remove(release, prepared);
+            softwareByRelease.remove(release, preparedSoftware);
             return new ProvisionState.Failed(release + " is not to be had: " + e.getMessage());
         } catch (LabException e) {
             return new ProvisionState.Failed(String.valueOf(e.getMessage()));
@@ -79,49 +79,49 @@ public final class LabProvisioner implements Provisioner {
      * Waits briefly for the software. Cached software is ready almost at once, whereas the caller's next poll comes
      * only seconds later.
      */
-    private static boolean isDoneSoon(CompletableFuture<ServerSoftware> prepared) {
-        return prepared.handle((done, failure) -> true)
-                .completeOnTimeout(false, AT_HAND.toMillis(), TimeUnit.MILLISECONDS)
+    private static boolean completesQuickly(CompletableFuture<ServerSoftware> preparedSoftware) {
+        return preparedSoftware.handle((result, failure) -> true)
+                .completeOnTimeout(false, SOFTWARE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 
-    private static void inBackground(Runnable work) {
-        Thread thread = new Thread(work, "lab-software");
+    private static void runInBackground(Runnable task) {
+        Thread thread = new Thread(task, "lab-software");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private ProvisionState provide(LabNode node, ServerSoftware prepared) {
-        return FileGuard.holding(node.directory().path(), () -> startUnlessRunning(node, prepared));
+    private ProvisionState startWithLock(LabNode node, ServerSoftware preparedSoftware) {
+        return PathLocks.withLock(node.directory().path(), () -> startUnlessRunning(node, preparedSoftware));
     }
 
-    private ProvisionState startUnlessRunning(LabNode node, ServerSoftware prepared) {
-        Optional<Launch> died = node.process().launch().filter(Launch::diedYoung);
-        int attempt = died.map(Launch::attempt).orElse(0) + 1;
-        if (node.isRunning() || attempt > ATTEMPTS) {
+    private ProvisionState startUnlessRunning(LabNode node, ServerSoftware preparedSoftware) {
+        Optional<ServerLaunch> failedLaunch = node.process().lastLaunch().filter(ServerLaunch::failedDuringStartup);
+        int attempt = failedLaunch.map(ServerLaunch::attempt).orElse(0) + 1;
+        if (node.isRunning() || attempt > MAX_START_ATTEMPTS) {
             return stateOf(node);
         }
-        node.start(prepared, attempt);
+        node.start(preparedSoftware, attempt);
         return new ProvisionState.Underway("Process started on " + node.address());
     }
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        Optional<LabNode> node = directory.node(order.cluster().value(), order.node());
-        node.filter(LabNode::isRunning).ifPresent(this::endPolitely);
-        return look(order);
+        Optional<LabNode> node = directory.findNode(order.cluster().value(), order.node());
+        node.filter(LabNode::isRunning).ifPresent(this::stopGracefully);
+        return readState(order);
     }
 
     /**
      * Requests a graceful shutdown, so that the node's peers notice at once, and kills the node if that takes too long.
      */
-    private void endPolitely(LabNode node) {
+    private void stopGracefully(LabNode node) {
         long now = System.nanoTime();
         Path key = node.directory().path();
-        long asked = askedToEndAtNanos.computeIfAbsent(key, ignored -> now);
-        if (now - asked > POLITE_END.toNanos()) {
+        long requestedAt = stopRequestedAtNanos.computeIfAbsent(key, ignored -> now);
+        if (now - requestedAt > GRACEFUL_STOP_TIMEOUT.toNanos()) {
             node.process().kill();
-            askedToEndAtNanos.remove(key);
+            stopRequestedAtNanos.remove(key);
         } else {
             node.process().terminate();
         }
@@ -130,9 +130,9 @@ public final class LabProvisioner implements Provisioner {
     /** Deletes a node. A running node is first stopped gracefully, so that its peers notice at once. */
     @Override
     public ProvisionState retire(NodeOrder order) {
-        Optional<LabNode> node = directory.node(order.cluster().value(), order.node());
+        Optional<LabNode> node = directory.findNode(order.cluster().value(), order.node());
         if (node.filter(LabNode::isRunning).isPresent()) {
-            endPolitely(node.get());
+            stopGracefully(node.get());
             return new ProvisionState.Underway("Ending");
         }
         node.ifPresent(LabNode::retire);
@@ -140,40 +140,40 @@ public final class LabProvisioner implements Provisioner {
     }
 
     private ProvisionState stateOf(LabNode node) {
-        Optional<Launch> launch = node.process().launch();
+        Optional<ServerLaunch> launch = node.process().lastLaunch();
         if (node.isRunning()) {
-            return stateOfRunning(node, launch.filter(Launch::stopAsked).isPresent());
+            return stateOfRunning(node, launch.filter(ServerLaunch::stopAsked).isPresent());
         }
-        Optional<Integer> failures = launch.filter(Launch::diedYoung).map(Launch::attempt);
+        Optional<Integer> failures = launch.filter(ServerLaunch::failedDuringStartup).map(ServerLaunch::attempt);
         if (failures.isPresent()) {
-            return diedYoung(node, failures.get());
+            return stateAfterStartupFailure(node, failures.get());
         }
-        askedToEndAtNanos.remove(node.directory().path());
+        stopRequestedAtNanos.remove(node.directory().path());
         return new ProvisionState.Stopped(node.address());
     }
 
-    private static ProvisionState diedYoung(LabNode node, int attempts) {
-        if (attempts < ATTEMPTS) {
+    private static ProvisionState stateAfterStartupFailure(LabNode node, int attempts) {
+        if (attempts < MAX_START_ATTEMPTS) {
             return new ProvisionState.Underway(
-                    "Died before it was ready; attempt %d of %d is next".formatted(attempts + 1, ATTEMPTS));
+                    "Died before it was ready; attempt %d of %d is next".formatted(attempts + 1, MAX_START_ATTEMPTS));
         }
         return new ProvisionState.Failed("%s died %d times before it was ready; its logs are in %s. Its last words: %s"
                 .formatted(
                         node,
-                        ATTEMPTS,
+                        MAX_START_ATTEMPTS,
                         node.directory().logs(),
-                        node.directory().lastWords()));
+                        node.directory().readLastLogLines()));
     }
 
     private static ProvisionState stateOfRunning(LabNode node, boolean stopAsked) {
         if (stopAsked) {
             return new ProvisionState.Underway("Ending");
         }
-        Optional<String> comingUp = node.comingUp();
-        if (comingUp.isPresent()) {
-            return new ProvisionState.Underway(comingUp.get());
+        Optional<String> startupStatus = node.describeStartup();
+        if (startupStatus.isPresent()) {
+            return new ProvisionState.Underway(startupStatus.get());
         }
-        node.process().noteReady();
+        node.process().recordReady();
         return new ProvisionState.Present(node.address());
     }
 }

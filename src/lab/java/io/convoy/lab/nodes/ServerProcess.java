@@ -1,10 +1,10 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Launch;
-import io.convoy.lab.files.LaunchRecord;
-import io.convoy.lab.files.NodeDirectory;
-import io.convoy.lab.files.Pause;
+import io.convoy.lab.files.ServerLaunch;
+import io.convoy.lab.files.ServerLaunchStore;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.servers.ServerCommand;
 import java.io.File;
@@ -36,67 +36,67 @@ import java.util.concurrent.TimeUnit;
  */
 final class ServerProcess {
 
-    private static final Duration FORK_LIMIT = Duration.ofMinutes(1);
-    private static final Duration END_LIMIT = Duration.ofMinutes(2);
-    private static final long LOOK_AGAIN_MILLIS = 20;
+    private static final Duration FORK_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
+    private static final long POLL_INTERVAL_MILLIS = 20;
 
     // $0 is the launch's marker. ln is atomic and never replaces a file, so a cancelled launch stays cancelled.
-    private static final String TELL_PROCESS_ID_THEN_EXEC =
+    private static final String WRITE_PID_THEN_EXEC =
             "echo $$ > \"$1.$$\" && ln \"$1.$$\" \"$1\" && rm \"$1.$$\" || exit 75; shift; exec \"$@\"";
 
-    private final NodeDirectory directory;
-    private final LaunchRecord record;
+    private final LabNodeDirectory directory;
+    private final ServerLaunchStore launchStore;
 
-    ServerProcess(NodeDirectory directory) {
+    ServerProcess(LabNodeDirectory directory) {
         this.directory = directory;
-        this.record = new LaunchRecord(directory);
+        this.launchStore = new ServerLaunchStore(directory);
     }
 
     /** Returns the node's last launch, including its process if the pid is known by now. */
-    Optional<Launch> launch() {
-        return record.last();
+    Optional<ServerLaunch> lastLaunch() {
+        return launchStore.findLast();
     }
 
     /** Returns the server process if it is running or suspended. */
-    Optional<ProcessHandle> find() {
-        return launch().flatMap(Launch::knownProcess).flatMap(RecordedProcess::find);
+    Optional<ProcessHandle> findHandle() {
+        return lastLaunch().flatMap(ServerLaunch::knownProcess).flatMap(RecordedProcess::findHandle);
     }
 
     boolean isAlive() {
-        return find().isPresent();
+        return findHandle().isPresent();
     }
 
     /** Starts the server unless it is running, and returns as soon as its process exists. */
     ProcessHandle start(ServerCommand command, int attempt) {
-        Optional<ProcessHandle> running = find();
+        Optional<ProcessHandle> running = findHandle();
         if (running.isPresent()) {
             return running.get();
         }
-        if (launch().filter(earlier -> !record.settle(earlier)).isPresent()) {
+        if (lastLaunch().filter(earlierLaunch -> !launchStore.preventLateStart(earlierLaunch)).isPresent()) {
             return start(command, attempt);
         }
-        Launch launch = Launch.intended(directory.label(), attempt);
-        record.write(launch);
-        return await(launch, fork(launch, command));
+        ServerLaunch launch = ServerLaunch.prepare(directory.label(), attempt);
+        launchStore.write(launch);
+        return awaitPid(launch, forkShell(launch, command));
     }
 
-    private Process fork(Launch launch, ServerCommand command) {
-        List<String> words = new ArrayList<>();
+    private Process forkShell(ServerLaunch launch, ServerCommand command) {
+        List<String> commandLine = new ArrayList<>();
         // With a separate session, Ctrl-C in a terminal reaches only the lab's owner, which then stops the servers
         // itself.
-        findSetsid().ifPresent(words::add);
-        words.addAll(List.of("/bin/sh", "-c", TELL_PROCESS_ID_THEN_EXEC, launch.mark()));
-        words.add(directory.processIdOf(launch).toString());
-        words.addAll(command.java());
-        words.add("-D" + launch.mark());
-        words.addAll(command.afterMark());
+        findSetsid().ifPresent(commandLine::add);
+        commandLine.addAll(List.of("/bin/sh", "-c", WRITE_PID_THEN_EXEC, launch.mark()));
+        commandLine.add(directory.pidFileOf(launch).toString());
+        commandLine.addAll(command.javaCommand());
+        commandLine.add("-D" + launch.mark());
+        commandLine.addAll(command.arguments());
         // Redirect to files, because a pipe would break and stop the server when its launcher dies.
-        ProcessBuilder builder = new ProcessBuilder(words)
+        ProcessBuilder builder = new ProcessBuilder(commandLine)
                 .directory(directory.path().toFile())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(directory.output().toFile()));
+                        ProcessBuilder.Redirect.appendTo(directory.outputLog().toFile()));
         builder.environment().putAll(command.environment());
         try {
             return builder.start();
@@ -111,90 +111,90 @@ final class ServerProcess {
                 .findFirst();
     }
 
-    private ProcessHandle await(Launch launch, Process forked) {
-        long deadline = System.nanoTime() + FORK_LIMIT.toNanos();
-        while (System.nanoTime() < deadline && !failed(forked)) {
-            Optional<RecordedProcess> process = record.withProcess(launch).knownProcess();
+    private ProcessHandle awaitPid(ServerLaunch launch, Process shell) {
+        long deadline = System.nanoTime() + FORK_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline && !hasFailed(shell)) {
+            Optional<RecordedProcess> process = launchStore.resolveProcess(launch).knownProcess();
             if (process.isPresent()) {
-                record.write(launch.runningAs(process.get()));
-                return process.get().find().orElseThrow(this::diedAtOnce);
+                launchStore.write(launch.withProcess(process.get()));
+                return process.get().findHandle().orElseThrow(this::earlyExitException);
             }
-            pause();
+            sleepBriefly();
         }
-        throw diedAtOnce();
+        throw earlyExitException();
     }
 
-    private static boolean failed(Process forked) {
-        return !forked.isAlive() && forked.exitValue() != 0;
+    private static boolean hasFailed(Process shell) {
+        return !shell.isAlive() && shell.exitValue() != 0;
     }
 
-    private LabException diedAtOnce() {
-        return new LabException("The process of " + directory.label() + " died at once: " + directory.lastWords());
+    private LabException earlyExitException() {
+        return new LabException("The process of " + directory.label() + " died at once: " + directory.readLastLogLines());
     }
 
-    void noteReady() {
-        record.noteReady();
+    void recordReady() {
+        launchStore.recordReady();
     }
 
     /** Requests a graceful shutdown without waiting for it. */
     void terminate() {
-        record.noteStopAsked();
-        find().ifPresent(ProcessHandle::destroy);
+        launchStore.recordStopRequested();
+        findHandle().ifPresent(ProcessHandle::destroy);
     }
 
     /** Records that a stop was requested, kills the process and waits until it has exited. */
     void kill() {
-        record.noteStopAsked();
+        launchStore.recordStopRequested();
         crash();
     }
 
     /** Kills the process without recording a stop request, which simulates a crash. */
     void crash() {
-        launch().ifPresent(record::settle);
-        find().ifPresent(ProcessHandle::destroyForcibly);
-        if (!endsWithin(END_LIMIT)) {
+        lastLaunch().ifPresent(launchStore::preventLateStart);
+        findHandle().ifPresent(ProcessHandle::destroyForcibly);
+        if (!awaitExit(EXIT_TIMEOUT)) {
             throw new LabException("The process of " + directory.label() + " does not end");
         }
     }
 
-    boolean endsWithin(Duration limit) {
-        long deadline = System.nanoTime() + limit.toNanos();
+    boolean awaitExit(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (isAlive()) {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            pause();
+            sleepBriefly();
         }
         return true;
     }
 
     void freeze() {
-        signal("STOP");
+        sendSignal("STOP");
     }
 
     void thaw() {
-        signal("CONT");
+        sendSignal("CONT");
     }
 
-    private void signal(String name) {
-        long pid = find().orElseThrow(() -> new LabException(directory.label() + " does not run"))
+    private void sendSignal(String name) {
+        long pid = findHandle().orElseThrow(() -> new LabException(directory.label() + " does not run"))
                 .pid();
         try {
             Process kill = new ProcessBuilder("/bin/kill", "-" + name, Long.toString(pid))
                     .redirectErrorStream(true)
                     .start();
-            String said = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!kill.waitFor(5, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-                throw new LabException("Could not send " + name + " to " + directory.label() + ": " + said);
+                throw new LabException("Could not send " + name + " to " + directory.label() + ": " + output);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+            throw LabWaits.restoreInterruptAndWrap(e);
         }
     }
 
-    private static void pause() {
-        Pause.millis(LOOK_AGAIN_MILLIS);
+    private static void sleepBriefly() {
+        LabWaits.sleepMillis(POLL_INTERVAL_MILLIS);
     }
 }

@@ -5,7 +5,7 @@ import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.LauncherJar;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
-import io.convoy.lab.software.ServerLibrary;
+import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.Optional;
 
@@ -13,15 +13,15 @@ import java.util.Optional;
 record ServerRelease(ServerKind kind, String version) {
 
     /** Fetches the jars and creates the class archive unless they are cached. The first call can take a minute. */
-    ServerSoftware prepare(LabHome home) {
+    ServerSoftware prepareSoftware(LabHome home) {
         ServerJars jars =
-                new ServerLibrary(home).jars(kind.artifact(version)).after(LauncherJar.in(home, kind.launcher()));
-        ServerSoftware plain = new ServerSoftware(jars, ServerJava.find(), Optional.empty());
-        return new ServerSoftware(jars, plain.java(), new ClassArchive(home, kind).of(plain));
+                new ServerJarResolver(home).resolveJars(kind.artifactOf(version)).prepend(LauncherJar.findOrCreate(home, kind.launcherClass()));
+        ServerSoftware withoutArchive = new ServerSoftware(jars, ServerJava.find(), Optional.empty());
+        return new ServerSoftware(jars, withoutArchive.java(), new ClassArchive(home, kind).findOrCreate(withoutArchive));
     }
 
     @Override
     public String toString() {
-        return kind.title() + " " + version;
+        return kind.displayName() + " " + version;
     }
 }

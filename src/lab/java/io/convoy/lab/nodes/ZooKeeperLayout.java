@@ -2,7 +2,7 @@ package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.lab.servers.ZooKeeperKind;
+import io.convoy.lab.servers.ZooKeeperServerKind;
 import io.convoy.provision.NodeOrder;
 import java.util.List;
 import java.util.Map;
@@ -18,47 +18,47 @@ import java.util.stream.IntStream;
  * @param extraSettings additional {@code zoo.cfg} settings for every server
  */
 public record ZooKeeperLayout(
-        ClusterName cluster, String datacenter, String block, int servers, Map<String, String> further) {
+        ClusterName cluster, String datacenter, String addressPrefix, int serverCount, Map<String, String> extraSettings) {
 
     public ZooKeeperLayout {
-        further = Map.copyOf(further);
+        extraSettings = Map.copyOf(extraSettings);
     }
 
-    public ZooKeeperLayout(ClusterName cluster, String datacenter, String block, int servers) {
-        this(cluster, datacenter, block, servers, Map.of());
+    public ZooKeeperLayout(ClusterName cluster, String datacenter, String addressPrefix, int serverCount) {
+        this(cluster, datacenter, addressPrefix, serverCount, Map.of());
     }
 
     public List<NodeOrder> orders() {
-        return numbers().mapToObj(this::order).toList();
+        return serverIds().mapToObj(this::buildOrder).toList();
     }
 
     public List<Endpoint> endpoints() {
-        return numbers()
-                .mapToObj(number -> new Endpoint(address(number), ZooKeeperKind.CLIENT_PORT))
+        return serverIds()
+                .mapToObj(serverId -> new Endpoint(addressOf(serverId), ZooKeeperServerKind.CLIENT_PORT))
                 .toList();
     }
 
-    private NodeOrder order(int number) {
-        Map<String, String> settings = new TreeMap<>(further);
+    private NodeOrder buildOrder(int serverId) {
+        Map<String, String> settings = new TreeMap<>(extraSettings);
         // The AdminServer would listen on every interface.
         settings.putIfAbsent("admin.enableServer", "false");
-        numbers().forEach(other -> settings.put("server." + other, ZooKeeperKind.participant(address(other))));
-        settings.put(NodeOrder.NODE_ID_KEY, Integer.toString(number));
+        serverIds().forEach(peerId -> settings.put("server." + peerId, ZooKeeperServerKind.participantSpec(addressOf(peerId))));
+        settings.put(NodeOrder.NODE_ID_KEY, Integer.toString(serverId));
         return new NodeOrder(
                 cluster,
-                "zookeeper-" + number,
+                "zookeeper-" + serverId,
                 new NodeOrder.Placement(datacenter, datacenter, Optional.empty()),
-                Optional.of(address(number)),
+                Optional.of(addressOf(serverId)),
                 "zookeeper",
-                ZooKeeperKind.VERSION,
+                ZooKeeperServerKind.VERSION,
                 settings);
     }
 
-    private IntStream numbers() {
-        return IntStream.rangeClosed(1, servers);
+    private IntStream serverIds() {
+        return IntStream.rangeClosed(1, serverCount);
     }
 
-    private String address(int number) {
-        return block + "." + number;
+    private String addressOf(int serverId) {
+        return addressPrefix + "." + serverId;
     }
 }

@@ -31,14 +31,14 @@ public final class KafkaStarter {
      * arguments for the storage tool.
      */
     public static void main(String[] arguments) throws Exception {
-        String jmx = System.getProperty("convoy.jmx");
-        if (jmx != null) {
-            openJmx(jmx.replaceFirst(":.*", ""), Integer.parseInt(jmx.replaceFirst(".*:", "")));
+        String jmxEndpoint = System.getProperty("convoy.jmx");
+        if (jmxEndpoint != null) {
+            openJmx(jmxEndpoint.replaceFirst(":.*", ""), Integer.parseInt(jmxEndpoint.replaceFirst(".*:", "")));
         }
         try {
             // The storage tool writes the marker file last, so an interrupted format is repeated.
             if (Files.notExists(Path.of(arguments[0]))) {
-                format(arguments[1], Arrays.asList(arguments).subList(2, arguments.length));
+                formatStorage(arguments[1], Arrays.asList(arguments).subList(2, arguments.length));
             }
             Class.forName("kafka.Kafka").getMethod("main", String[].class).invoke(null, (Object)
                     new String[] {arguments[1]});
@@ -52,7 +52,7 @@ public final class KafkaStarter {
     @SuppressWarnings("BanJNDI")
     private static void openJmx(String address, int port) throws Exception {
         System.setProperty("java.rmi.server.hostname", address);
-        RMIServerSocketFactory sockets = wanted -> new ServerSocket(wanted, 0, InetAddress.getByName(address));
+        RMIServerSocketFactory sockets = listenPort -> new ServerSocket(listenPort, 0, InetAddress.getByName(address));
         Registry registry = LocateRegistry.createRegistry(port, null, sockets);
         RMIJRMPServerImpl server = new RMIJRMPServerImpl(port, null, sockets, Map.of());
         JMXServiceURL url = new JMXServiceURL("rmi", address, port);
@@ -60,12 +60,12 @@ public final class KafkaStarter {
         registry.bind("jmxrmi", server.toStub());
     }
 
-    private static void format(String properties, List<String> rest) throws ReflectiveOperationException {
-        List<String> words = new ArrayList<>(List.of("format", "--ignore-formatted", "--config", properties));
-        words.addAll(rest);
+    private static void formatStorage(String propertiesFile, List<String> extraArguments) throws ReflectiveOperationException {
+        List<String> toolArguments = new ArrayList<>(List.of("format", "--ignore-formatted", "--config", propertiesFile));
+        toolArguments.addAll(extraArguments);
         Object status = Class.forName("kafka.tools.StorageTool")
                 .getMethod("execute", String[].class, PrintStream.class)
-                .invoke(null, words.toArray(new String[0]), System.out);
+                .invoke(null, toolArguments.toArray(new String[0]), System.out);
         if (!Integer.valueOf(0).equals(status)) {
             System.exit(1);
         }

@@ -11,11 +11,11 @@ import java.util.Map;
  * @param arguments the JVM options, main class and program arguments
  * @param environment additional environment variables
  */
-public record ServerCommand(List<String> java, List<String> afterMark, Map<String, String> environment) {
+public record ServerCommand(List<String> javaCommand, List<String> arguments, Map<String, String> environment) {
 
     public ServerCommand {
-        java = List.copyOf(java);
-        afterMark = List.copyOf(afterMark);
+        javaCommand = List.copyOf(javaCommand);
+        arguments = List.copyOf(arguments);
         environment = Map.copyOf(environment);
     }
 }

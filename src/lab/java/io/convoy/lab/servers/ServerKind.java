@@ -2,7 +2,7 @@ package io.convoy.lab.servers;
 
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.NodeDirectory;
+import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Defines how the lab obtains, starts and checks one kind of server software. */
-public sealed interface ServerKind permits CassandraKind, KafkaKind, ZooKeeperKind, MirrorMakerKind {
+public sealed interface ServerKind permits CassandraServerKind, KafkaServerKind, ZooKeeperServerKind, MirrorMakerServerKind {
 
-    List<ServerKind> ALL = List.of(new CassandraKind(), new KafkaKind(), new ZooKeeperKind(), new MirrorMakerKind());
+    List<ServerKind> ALL = List.of(new CassandraServerKind(), new KafkaServerKind(), new ZooKeeperServerKind(), new MirrorMakerServerKind());
 
     /** Returns the kind for an order's software name, or empty if the lab does not support it. */
     static Optional<ServerKind> find(String software) {
@@ -22,11 +22,11 @@ public sealed interface ServerKind permits CassandraKind, KafkaKind, ZooKeeperKi
 
     static ServerKind of(NodeDescription node) {
         return find(node.software())
-                .orElseThrow(() -> new LabException("This lab runs " + known() + ", not " + node.software()));
+                .orElseThrow(() -> new LabException("This lab runs " + describeSupportedSoftware() + ", not " + node.software()));
     }
 
     /** Returns the supported software names as a comma-separated list, for messages. */
-    static String known() {
+    static String describeSupportedSoftware() {
         return ALL.stream().map(ServerKind::software).collect(Collectors.joining(", "));
     }
 
@@ -34,12 +34,12 @@ public sealed interface ServerKind permits CassandraKind, KafkaKind, ZooKeeperKi
     String software();
 
     /** Returns the product name for messages, such as {@code Cassandra}. */
-    String title();
+    String displayName();
 
-    ServerArtifact artifact(String version);
+    ServerArtifact artifactOf(String version);
 
     /** Returns the main class of the server process, which runs without Convoy's class path. */
-    Class<?> launcher();
+    Class<?> launcherClass();
 
     /** Returns the ports on which a node listens at its own address. */
     List<Integer> ports();
@@ -48,23 +48,23 @@ public sealed interface ServerKind permits CassandraKind, KafkaKind, ZooKeeperKi
      * Returns the addresses through which a new node finds its cluster. The node is assigned an address in the same
      * block.
      */
-    List<String> contacts(Map<String, String> settings);
+    List<String> contactAddresses(Map<String, String> settings);
 
     /**
      * Returns the settings of a single-node cluster for creating a class archive, or empty if an archive is not
      * worthwhile.
      */
-    Optional<Map<String, String>> alone(String address);
+    Optional<Map<String, String>> standaloneSettings(String address);
 
     /**
      * Writes the node's configuration and returns the command that starts it.
      *
      * @param archiveOptions the JVM options that use a class archive, or that create one at exit
      */
-    ServerCommand command(NodeDescription node, NodeDirectory directory, ServerSoftware software, List<String> sharing);
+    ServerCommand prepareCommand(NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions);
 
-    ServerLook look(NodeDescription node);
+    ServerProbe createProbe(NodeDescription node);
 
     /** Explains why the given ready nodes do not yet form one cluster, or returns empty once they do. */
-    Optional<String> apart(List<NodeDescription> nodes);
+    Optional<String> findMembershipProblem(List<NodeDescription> nodes);
 }

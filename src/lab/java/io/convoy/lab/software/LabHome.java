@@ -20,30 +20,30 @@ public record LabHome(Path cache) {
      * directory, which other checkouts share.
      */
     public static LabHome standard() {
-        return new LabHome(named("CONVOY_LAB_CACHE")
+        return new LabHome(pathFromEnvironment("CONVOY_LAB_CACHE")
                 .orElseGet(() -> userCache().resolve("convoy").resolve("lab")));
     }
 
     /** Returns the user's cache directory: {@code XDG_CACHE_HOME}, or else {@code ~/.cache}. */
     public static Path userCache() {
-        return named("XDG_CACHE_HOME").orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
+        return pathFromEnvironment("XDG_CACHE_HOME").orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
     }
 
-    private static Optional<Path> named(String variable) {
+    private static Optional<Path> pathFromEnvironment(String variable) {
         return Optional.ofNullable(System.getenv(variable))
                 .filter(name -> !name.isBlank())
                 .map(Path::of);
     }
 
-    Path classPathList(ServerArtifact artifact) {
+    Path classPathFileOf(ServerArtifact artifact) {
         return cache.resolve("class-paths").resolve(artifact.fileName() + ".txt");
     }
 
-    public Path classArchives() {
+    public Path classArchiveDirectory() {
         return cache.resolve("class-archives");
     }
 
-    public Path register() {
+    public Path registryDirectory() {
         return cache.resolve("labs");
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.lab.software;
 
 import io.convoy.base.Digest;
-import io.convoy.lab.files.FileGuard;
+import io.convoy.lab.files.PathLocks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,28 +24,28 @@ public final class LauncherJar {
      * Returns the jar's path in the lab's home. The jar is written only once per version of the class, because a class
      * archive records the jar's modification time.
      */
-    public static Path in(LabHome home, Class<?> launcher) {
-        byte[] bytes = classFile(launcher);
+    public static Path findOrCreate(LabHome home, Class<?> launcher) {
+        byte[] bytes = readClassFile(launcher);
         Path jar = home.cache().resolve("launchers").resolve(Digest.of(bytes).brief() + ".jar");
-        FileGuard.holding(jar, () -> writeUnlessThere(jar, launcher, bytes));
+        PathLocks.withLock(jar, () -> writeIfAbsent(jar, launcher, bytes));
         return jar;
     }
 
-    private static void writeUnlessThere(Path jar, Class<?> launcher, byte[] bytes) {
+    private static void writeIfAbsent(Path jar, Class<?> launcher, byte[] bytes) {
         if (Files.exists(jar)) {
             return;
         }
         try {
-            Path draft = jar.resolveSibling(jar.getFileName() + ".draft");
-            write(draft, launcher, bytes);
-            Files.move(draft, jar, StandardCopyOption.ATOMIC_MOVE);
+            Path temporaryFile = jar.resolveSibling(jar.getFileName() + ".draft");
+            writeJar(temporaryFile, launcher, bytes);
+            Files.move(temporaryFile, jar, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("Could not write " + jar, e);
         }
     }
 
-    private static void write(Path draft, Class<?> launcher, byte[] bytes) throws IOException {
-        try (OutputStream file = Files.newOutputStream(draft);
+    private static void writeJar(Path temporaryFile, Class<?> launcher, byte[] bytes) throws IOException {
+        try (OutputStream file = Files.newOutputStream(temporaryFile);
                 JarOutputStream jar = new JarOutputStream(file)) {
             jar.putNextEntry(new JarEntry(launcher.getName().replace('.', '/') + ".class"));
             jar.write(bytes);
@@ -53,7 +53,7 @@ public final class LauncherJar {
         }
     }
 
-    private static byte[] classFile(Class<?> launcher) {
+    private static byte[] readClassFile(Class<?> launcher) {
         String name = launcher.getSimpleName() + ".class";
         try (InputStream stream = launcher.getResourceAsStream(name)) {
             if (stream == null) {

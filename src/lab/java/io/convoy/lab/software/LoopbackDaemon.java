@@ -36,10 +36,10 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
      * The system property that names the port of a second, production-like JMX server, which uses TLS with the JVM's
      * key store and requires a password.
      */
-    public static final String SECURED_PORT = "lab.jmx.secured.port";
+    public static final String SECURED_PORT_PROPERTY = "lab.jmx.secured.port";
 
     /** The system property that holds the secured JMX server's login as {@code user:password}. */
-    public static final String SECURED_LOGIN = "lab.jmx.secured.login";
+    public static final String SECURED_LOGIN_PROPERTY = "lab.jmx.secured.login";
 
     private final InetAddress address;
     private final ServerSocketFactory sockets;
@@ -55,13 +55,13 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
         int port = Integer.parseInt(arguments[1]);
         System.setProperty("java.rmi.server.hostname", address);
         openJmx(port, null, new LoopbackDaemon(address, ServerSocketFactory.getDefault()), Map.of());
-        String secured = System.getProperty(SECURED_PORT);
-        if (secured != null) {
+        String securedPort = System.getProperty(SECURED_PORT_PROPERTY);
+        if (securedPort != null) {
             openJmx(
-                    Integer.parseInt(secured),
+                    Integer.parseInt(securedPort),
                     new SslRMIClientSocketFactory(),
                     new LoopbackDaemon(address, SSLServerSocketFactory.getDefault()),
-                    Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::user));
+                    Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticate));
         }
         // This property signals to Cassandra that JMX is already open (CASSANDRA-11540). On the command line, it would
         // start the JDK's agent.
@@ -77,18 +77,18 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
 
     @SuppressWarnings("BanJNDI")
     private static void openJmx(
-            int port, @Nullable RMIClientSocketFactory clients, LoopbackDaemon sockets, Map<String, Object> environment)
+            int port, @Nullable RMIClientSocketFactory clientSockets, LoopbackDaemon sockets, Map<String, Object> environment)
             throws Exception {
-        Registry registry = LocateRegistry.createRegistry(port, clients, sockets);
-        RMIJRMPServerImpl server = new RMIJRMPServerImpl(port, clients, sockets, environment);
+        Registry registry = LocateRegistry.createRegistry(port, clientSockets, sockets);
+        RMIJRMPServerImpl server = new RMIJRMPServerImpl(port, clientSockets, sockets, environment);
         JMXServiceURL url = new JMXServiceURL("rmi", sockets.address.getHostAddress(), port);
         new RMIConnectorServer(url, environment, server, ManagementFactory.getPlatformMBeanServer()).start();
         registry.bind("jmxrmi", server.toStub());
     }
 
-    private static Subject user(Object credentials) {
+    private static Subject authenticate(Object credentials) {
         if (credentials instanceof String[] login
-                && String.join(":", login).equals(System.getProperty(SECURED_LOGIN))) {
+                && String.join(":", login).equals(System.getProperty(SECURED_LOGIN_PROPERTY))) {
             return new Subject();
         }
         throw new SecurityException("Authentication failed! Invalid username or password");

@@ -7,26 +7,26 @@ import java.util.List;
  *
  * @param extraDependencies the coordinates of additional libraries that the server's distribution would include
  */
-public record ServerArtifact(String group, String name, String version, List<String> companions) {
+public record ServerArtifact(String group, String name, String version, List<String> extraDependencies) {
 
     /** The last Kafka version that supports ZooKeeper mode. */
     public static final String LAST_KAFKA_WITH_ZOOKEEPER = "3.9.2";
 
     public ServerArtifact {
-        companions = List.copyOf(companions);
+        extraDependencies = List.copyOf(extraDependencies);
     }
 
-    public static ServerArtifact cassandra(String version) {
+    public static ServerArtifact forCassandra(String version) {
         return new ServerArtifact("org.apache.cassandra", "cassandra-all", version, List.of());
     }
 
     /** Returns the Kafka server artifact plus an SLF4J binding, which Kafka does not declare. */
-    public static ServerArtifact kafka(String version) {
+    public static ServerArtifact forKafka(String version) {
         return new ServerArtifact("org.apache.kafka", "kafka_2.13", version, List.of("org.slf4j:slf4j-simple:1.7.36"));
     }
 
     /** Returns Kafka's command-line tools, including those that are still in the server jar. */
-    public static ServerArtifact kafkaTools(String version) {
+    public static ServerArtifact forKafkaTools(String version) {
         return new ServerArtifact(
                 "org.apache.kafka",
                 "kafka-tools",
@@ -35,7 +35,7 @@ public record ServerArtifact(String group, String name, String version, List<Str
     }
 
     /** Returns MirrorMaker together with the Kafka Connect runtime that it needs. */
-    public static ServerArtifact mirrorMaker(String version) {
+    public static ServerArtifact forMirrorMaker(String version) {
         return new ServerArtifact(
                 "org.apache.kafka",
                 "connect-mirror",

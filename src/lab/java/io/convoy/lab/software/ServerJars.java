@@ -22,9 +22,9 @@ public record ServerJars(ServerArtifact artifact, List<Path> jars) {
     }
 
     /** Returns a copy with one more jar at the front of the class path. */
-    public ServerJars after(Path first) {
+    public ServerJars prepend(Path firstJar) {
         return new ServerJars(
-                artifact, Stream.concat(Stream.of(first), jars.stream()).toList());
+                artifact, Stream.concat(Stream.of(firstJar), jars.stream()).toList());
     }
 
     boolean allPresent() {
@@ -37,10 +37,10 @@ public record ServerJars(ServerArtifact artifact, List<Path> jars) {
      */
     public Digest fingerprint() {
         return Digest.of(
-                jars.stream().map(ServerJars::describe).collect(Collectors.joining("\n", artifact + "\n", "")));
+                jars.stream().map(ServerJars::describeJar).collect(Collectors.joining("\n", artifact + "\n", "")));
     }
 
-    private static String describe(Path jar) {
+    private static String describeJar(Path jar) {
         try {
             return jar + " " + Files.size(jar) + " "
                     + Files.getLastModifiedTime(jar).toMillis();

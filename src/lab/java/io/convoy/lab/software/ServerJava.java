@@ -12,7 +12,7 @@ import java.util.List;
 /** Finds a Java 17 for the lab's servers, because Convoy's own Java may be too new for them. */
 public final class ServerJava {
 
-    private static final int FIT = 17;
+    private static final int REQUIRED_VERSION = 17;
 
     private ServerJava() {}
 
@@ -21,34 +21,34 @@ public final class ServerJava {
      * 17, or else from an installed Java 17.
      */
     public static Path find() {
-        String named = System.getenv("CONVOY_LAB_JAVA_HOME");
-        if (named != null && !named.isBlank()) {
-            return executable(Path.of(named));
+        String configuredHome = System.getenv("CONVOY_LAB_JAVA_HOME");
+        if (configuredHome != null && !configuredHome.isBlank()) {
+            return javaExecutableIn(Path.of(configuredHome));
         }
-        if (Runtime.version().feature() == FIT) {
-            return executable(Path.of(System.getProperty("java.home")));
+        if (Runtime.version().feature() == REQUIRED_VERSION) {
+            return javaExecutableIn(Path.of(System.getProperty("java.home")));
         }
-        return installed().stream()
-                .map(ServerJava::executable)
+        return listInstalledHomes().stream()
+                .map(ServerJava::javaExecutableIn)
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new LabException("The lab's servers need Java 17 and Convoy runs on Java "
                         + Runtime.version().feature() + ": set CONVOY_LAB_JAVA_HOME to the home of a Java 17"));
     }
 
-    private static Path executable(Path home) {
+    private static Path javaExecutableIn(Path home) {
         return home.resolve("bin").resolve("java");
     }
 
-    private static List<Path> installed() {
-        Path usual = Path.of("/usr/lib/jvm");
-        if (!Files.isDirectory(usual)) {
+    private static List<Path> listInstalledHomes() {
+        Path jvmDirectory = Path.of("/usr/lib/jvm");
+        if (!Files.isDirectory(jvmDirectory)) {
             return List.of();
         }
-        try (DirectoryStream<Path> homes = Files.newDirectoryStream(usual, "*17*")) {
-            List<Path> found = new ArrayList<>();
-            homes.forEach(found::add);
-            return found;
+        try (DirectoryStream<Path> homes = Files.newDirectoryStream(jvmDirectory, "*17*")) {
+            List<Path> candidates = new ArrayList<>();
+            homes.forEach(candidates::add);
+            return candidates;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,14 +13,14 @@ import java.util.Optional;
 public record ServerSoftware(ServerJars jars, Path java, Optional<Path> classArchive) {
 
     /** Returns the JVM option that uses the class archive, or an empty list if there is no archive. */
-    public List<String> sharing() {
+    public List<String> useArchiveOptions() {
         return classArchive.stream()
                 .map(archive -> "-XX:SharedArchiveFile=" + archive)
                 .toList();
     }
 
     /** Returns the JVM option that writes the loaded classes to an archive at exit. */
-    public static List<String> archivingInto(Path archive) {
+    public static List<String> createArchiveOptions(Path archive) {
         return List.of("-XX:ArchiveClassesAtExit=" + archive);
     }
 }

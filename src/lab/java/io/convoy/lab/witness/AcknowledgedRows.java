@@ -9,14 +9,14 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class AcknowledgedRows {
 
     private final BitSet acknowledged = new BitSet();
-    private int[] inOrder = new int[1024];
+    private int[] numbersInOrder = new int[1024];
     private int count;
 
     public synchronized void add(int number) {
-        if (count == inOrder.length) {
-            inOrder = Arrays.copyOf(inOrder, count * 2);
+        if (count == numbersInOrder.length) {
+            numbersInOrder = Arrays.copyOf(numbersInOrder, count * 2);
         }
-        inOrder[count++] = number;
+        numbersInOrder[count++] = number;
         acknowledged.set(number);
     }
 
@@ -24,13 +24,13 @@ public final class AcknowledgedRows {
         return count;
     }
 
-    public synchronized OptionalLong any() {
+    public synchronized OptionalLong pickRandom() {
         return count == 0
                 ? OptionalLong.empty()
-                : OptionalLong.of(inOrder[ThreadLocalRandom.current().nextInt(count)]);
+                : OptionalLong.of(numbersInOrder[ThreadLocalRandom.current().nextInt(count)]);
     }
 
-    public synchronized BitSet copy() {
+    public synchronized BitSet toBitSet() {
         return (BitSet) acknowledged.clone();
     }
 }

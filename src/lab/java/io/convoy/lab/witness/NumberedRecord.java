@@ -7,11 +7,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 /** A Kafka record of a witness. The records of each partition are numbered from 0 without gaps. */
 public record NumberedRecord(int partition, int number) {
 
-    private static final String FILLING = " was here".repeat(8);
+    private static final String PADDING = " was here".repeat(8);
 
     /** Returns the next record in round-robin order, given how many have been sent to all partitions together. */
-    public static NumberedRecord inTurn(long sentBefore, int partitions) {
-        return new NumberedRecord(Math.toIntExact(sentBefore % partitions), Math.toIntExact(sentBefore / partitions));
+    public static NumberedRecord nextRoundRobin(long sentCount, int partitions) {
+        return new NumberedRecord(Math.toIntExact(sentCount % partitions), Math.toIntExact(sentCount / partitions));
     }
 
     public static NumberedRecord of(ConsumerRecord<byte[], byte[]> received) {
@@ -19,11 +19,11 @@ public record NumberedRecord(int partition, int number) {
         return new NumberedRecord(received.partition(), Integer.parseInt(text.substring(0, text.indexOf(' '))));
     }
 
-    public ProducerRecord<byte[], byte[]> to(String topic) {
-        return new ProducerRecord<>(topic, partition, bytes("key " + partition), bytes(number + FILLING));
+    public ProducerRecord<byte[], byte[]> toProducerRecord(String topic) {
+        return new ProducerRecord<>(topic, partition, toUtf8("key " + partition), toUtf8(number + PADDING));
     }
 
-    private static byte[] bytes(String text) {
+    private static byte[] toUtf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -18,21 +18,21 @@ public record RecordFaults(long lost, long undelivered, long duplicated, long ou
      * Compares the acknowledged numbers of each partition with the records that the topic stores and those that the
      * group received.
      */
-    public static RecordFaults between(List<BitSet> acknowledged, Arrivals topic, Arrivals delivered) {
+    public static RecordFaults compare(List<BitSet> acknowledged, ReceivedRecords stored, ReceivedRecords delivered) {
         return new RecordFaults(
-                topic.missing(acknowledged),
-                delivered.missing(topic.present(acknowledged)),
-                topic.repeated(),
-                Math.max(topic.outOfOrder(), delivered.outOfOrder()),
-                Math.max(0, delivered.repeated() - topic.repeated()));
+                stored.countMissing(acknowledged),
+                delivered.countMissing(stored.findPresent(acknowledged)),
+                stored.repeated(),
+                Math.max(stored.outOfOrder(), delivered.outOfOrder()),
+                Math.max(0, delivered.repeated() - stored.repeated()));
     }
 
-    public boolean none() {
-        return all() == 0;
+    public boolean hasNoFaults() {
+        return total() == 0;
     }
 
     /** Returns the sum of all kinds of faults. */
-    public long all() {
+    public long total() {
         return lost + undelivered + duplicated + outOfOrder + redelivered;
     }
 }

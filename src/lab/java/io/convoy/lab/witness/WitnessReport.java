@@ -1,7 +1,7 @@
 package io.convoy.lab.witness;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,11 +38,11 @@ public record WitnessReport(
     /** The latencies of all requests that began in one phase, including failed ones. */
     public record Phase(String name, long requests, long errors, double p50Millis, double p99Millis, double maxMillis) {
 
-        boolean isUsed() {
+        boolean hasRequests() {
             return requests > 0;
         }
 
-        public String text() {
+        public String describe() {
             return String.format(
                     Locale.ROOT,
                     "  %-28s %8d requests %5d errors   p50 %8.1f ms   p99 %8.1f ms   max %8.1f ms%n",
@@ -61,12 +61,12 @@ public record WitnessReport(
         return lost == 0 && unreadable == 0 && missedReads == 0 && errors == 0;
     }
 
-    public String json() {
-        return StoredFile.json(this);
+    public String toJson() {
+        return LabFiles.toJson(this);
     }
 
     /** Returns a human-readable summary. */
-    public String text() {
+    public String describe() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
                 "Witness: %d rows acknowledged, %d lost, %d unreadable, %d missed reads, %d errors, slowest request %.1f ms%n",
@@ -76,7 +76,7 @@ public record WitnessReport(
                 missedReads,
                 errors,
                 slowestMillis));
-        phases.forEach(phase -> text.append(phase.text()));
+        phases.forEach(phase -> text.append(phase.describe()));
         missingByNode.forEach((node, missing) ->
                 text.append(String.format(Locale.ROOT, "  %-28s lacks %d rows of its own%n", node, missing)));
         messages.forEach(message -> text.append("  error: ").append(message).append(System.lineSeparator()));

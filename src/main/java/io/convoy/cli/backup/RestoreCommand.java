@@ -3,7 +3,7 @@ package io.convoy.cli.backup;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.cli.server.HomeDatabase;
 import io.convoy.cli.server.HomeLock;
-import io.convoy.cli.server.PostgresLeftover;
+import io.convoy.cli.server.PostgresProcesses;
 import io.convoy.cli.server.ScratchHome;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +98,7 @@ public final class RestoreCommand implements Callable<Integer> {
         ConvoyHome home = server.home();
         try (HomeLock lock = server.lock("A server is running in " + home.directory() + ": stop it, then restore")) {
             List<Path> existing = Stream.concat(
-                            Stream.of(home.database()),
+                            Stream.of(home.databaseDirectory()),
                             ServerFiles.AUDIT_FILES.stream().map(server.auditDirectory()::resolve))
                     .filter(Files::exists)
                     .toList();
@@ -110,9 +110,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 try (HomeDatabase database = HomeDatabase.start(scratch.home())) {
                     DatabaseDump.load(backup, database.connection());
                 }
-                PostgresLeftover.endIn(home.database());
+                PostgresProcesses.stopIfRunning(home.databaseDirectory());
                 moveAside(existing, home);
-                Files.move(scratch.home().database(), home.database());
+                Files.move(scratch.home().databaseDirectory(), home.databaseDirectory());
                 extractAuditFiles(backup, server.auditDirectory());
             }
         }

@@ -54,9 +54,9 @@ record ServerFiles(ConvoyHome home, Path auditDirectory) {
 
     /** Takes the home's lock, which a server holds for as long as it runs. */
     HomeLock lock(String messageIfHeld) {
-        home.made();
+        home.ensureExists();
         try {
-            return HomeLock.take(home);
+            return HomeLock.acquire(home);
         } catch (IllegalStateException e) {
             throw new IllegalStateException(messageIfHeld, e);
         }

@@ -22,21 +22,21 @@ import java.util.Optional;
  */
 public final class ConvoyClient {
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration ANSWER = Duration.ofMinutes(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
     private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(CONNECT).build();
-    private final ObjectMapper json = new ObjectMapper();
-    private final URI base;
+            HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+    private final ObjectMapper mapper = new ObjectMapper();
+    private final URI baseUrl;
     private final Optional<String> token;
 
-    public ConvoyClient(URI base, Optional<String> token) {
-        this.base = base;
+    public ConvoyClient(URI baseUrl, Optional<String> token) {
+        this.baseUrl = baseUrl;
         this.token = token;
     }
 
-    public static ConvoyClient of(Map<String, String> environment) {
+    public static ConvoyClient fromEnvironment(Map<String, String> environment) {
         String port = environment.getOrDefault("CONVOY_PORT", "8080");
         return new ConvoyClient(
                 URI.create(environment.getOrDefault("CONVOY_URL", "http://127.0.0.1:" + port)),
@@ -44,12 +44,12 @@ public final class ConvoyClient {
     }
 
     /** Returns the absolute URL of a page of the web console. */
-    public URI address(String path) {
-        return base.resolve(path);
+    public URI resolveUrl(String path) {
+        return baseUrl.resolve(path);
     }
 
     public JsonNode get(String path) {
-        return read(send("GET", path, BodyPublishers.noBody(), "application/json"));
+        return parseJson(send("GET", path, BodyPublishers.noBody(), "application/json"));
     }
 
     public <T> T get(String path, Class<T> type) {
@@ -63,45 +63,45 @@ public final class ConvoyClient {
 
     /** Returns a resource as text in the given media type, for example {@code text/markdown}. */
     public String getAs(String path, String mediaType) {
-        return PlainText.of(
+        return TerminalSanitizer.sanitize(
                 send("GET", path, BodyPublishers.noBody(), mediaType).body());
     }
 
     public JsonNode post(String path, Object body) {
-        return read(send("POST", path, jsonOf(body), "application/json"));
+        return parseJson(send("POST", path, toJsonBody(body), "application/json"));
     }
 
     /** Posts a JSON body and returns the response as text in the given media type. */
-    public String postFor(String path, Object body, String mediaType) {
-        return PlainText.of(send("POST", path, jsonOf(body), mediaType).body());
+    public String postAs(String path, Object body, String mediaType) {
+        return TerminalSanitizer.sanitize(send("POST", path, toJsonBody(body), mediaType).body());
     }
 
     public JsonNode postBytes(String path, byte[] body) {
-        return read(send("POST", path, BodyPublishers.ofByteArray(body), "application/json"));
+        return parseJson(send("POST", path, BodyPublishers.ofByteArray(body), "application/json"));
     }
 
     /** Uploads files as a multipart form and returns the JSON response. */
-    public JsonNode postForm(String path, FormFiles form) {
-        return read(send(formRequest(path, form, "application/json")));
+    public JsonNode postForm(String path, MultipartForm form) {
+        return parseJson(send(newFormRequest(path, form, "application/json")));
     }
 
     /** Uploads files as a multipart form and returns the response as text in the given media type. */
-    public String postFormFor(String path, FormFiles form, String mediaType) {
-        return PlainText.of(send(formRequest(path, form, mediaType)).body());
+    public String postFormAs(String path, MultipartForm form, String mediaType) {
+        return TerminalSanitizer.sanitize(send(newFormRequest(path, form, mediaType)).body());
     }
 
-    private HttpRequest.Builder formRequest(String path, FormFiles form, String accept) {
-        return request("POST", path, BodyPublishers.ofByteArray(form.content()), accept)
+    private HttpRequest.Builder newFormRequest(String path, MultipartForm form, String accept) {
+        return newRequest("POST", path, BodyPublishers.ofByteArray(form.content()), accept)
                 .header("Content-Type", form.mediaType());
     }
 
     public JsonNode postText(String path, byte[] body, String mediaType) {
-        return read(send(request("POST", path, BodyPublishers.ofByteArray(body), "application/json")
+        return parseJson(send(newRequest("POST", path, BodyPublishers.ofByteArray(body), "application/json")
                 .header("Content-Type", mediaType)));
     }
 
     public JsonNode put(String path, Object body) {
-        return put(path, jsonOf(body), "application/json");
+        return put(path, toJsonBody(body), "application/json");
     }
 
     public JsonNode putYaml(String path, byte[] body) {
@@ -110,16 +110,16 @@ public final class ConvoyClient {
 
     private JsonNode put(String path, BodyPublisher body, String mediaType) {
         HttpRequest.Builder request =
-                request("PUT", path, body, "application/json").header("Content-Type", mediaType);
-        return read(send(path.startsWith("/program") ? overThePresent(request) : request));
+                newRequest("PUT", path, body, "application/json").header("Content-Type", mediaType);
+        return parseJson(send(path.startsWith("/program") ? withProgramPrecondition(request) : request));
     }
 
     /** Makes the request conditional on the program's current ETag, or on there being no program yet. */
-    private HttpRequest.Builder overThePresent(HttpRequest.Builder request) {
+    private HttpRequest.Builder withProgramPrecondition(HttpRequest.Builder request) {
         return send("GET", "/program", BodyPublishers.noBody(), "application/json")
                 .headers()
                 .firstValue("ETag")
-                .map(tag -> request.header("If-Match", tag))
+                .map(etag -> request.header("If-Match", etag))
                 .orElseGet(() -> request.header("If-None-Match", "*"));
     }
 
@@ -130,8 +130,8 @@ public final class ConvoyClient {
     /** Returns whether the server's readiness check succeeds. */
     public boolean isReady() {
         try {
-            HttpRequest request = HttpRequest.newBuilder(base.resolve("/q/health/ready"))
-                    .timeout(CONNECT)
+            HttpRequest request = HttpRequest.newBuilder(baseUrl.resolve("/q/health/ready"))
+                    .timeout(CONNECT_TIMEOUT)
                     .build();
             return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
         } catch (IOException e) {
@@ -143,15 +143,15 @@ public final class ConvoyClient {
     }
 
     private HttpResponse<String> send(String method, String path, BodyPublisher body, String accept) {
-        return send(request(method, path, body, accept)
+        return send(newRequest(method, path, body, accept)
                 .header(
                         "Content-Type",
                         path.startsWith("/inventory/imports") ? "application/octet-stream" : "application/json"));
     }
 
-    private HttpRequest.Builder request(String method, String path, BodyPublisher body, String accept) {
-        return HttpRequest.newBuilder(base.resolve("/api/v1" + path))
-                .timeout(ANSWER)
+    private HttpRequest.Builder newRequest(String method, String path, BodyPublisher body, String accept) {
+        return HttpRequest.newBuilder(baseUrl.resolve("/api/v1" + path))
+                .timeout(RESPONSE_TIMEOUT)
                 .header("Accept", accept)
                 .method(method, body);
     }
@@ -161,39 +161,39 @@ public final class ConvoyClient {
         try {
             HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
             if (response.statusCode() >= 400) {
-                throw refused(response);
+                throw toException(response);
             }
             return response;
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "No Convoy answers at " + base + ": start one with ./convoy up, or set CONVOY_URL", e);
+                    "No Convoy answers at " + baseUrl + ": start one with ./convoy up, or set CONVOY_URL", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for a response from " + base, e);
+            throw new IllegalStateException("Interrupted while waiting for a response from " + baseUrl, e);
         }
     }
 
-    private ApiRefusal refused(HttpResponse<String> response) {
+    private ApiErrorException toException(HttpResponse<String> response) {
         try {
-            return ApiRefusal.of(response.statusCode(), json.readTree(PlainText.ofJson(response.body())));
+            return ApiErrorException.of(response.statusCode(), mapper.readTree(TerminalSanitizer.sanitizeJson(response.body())));
         } catch (IOException e) {
-            return ApiRefusal.of(response.statusCode(), json.createObjectNode());
+            return ApiErrorException.of(response.statusCode(), mapper.createObjectNode());
         }
     }
 
-    private BodyPublisher jsonOf(Object body) {
+    private BodyPublisher toJsonBody(Object body) {
         try {
-            return BodyPublishers.ofByteArray(json.writeValueAsBytes(body));
+            return BodyPublishers.ofByteArray(mapper.writeValueAsBytes(body));
         } catch (IOException e) {
             throw new UncheckedIOException("The request cannot be written as JSON", e);
         }
     }
 
-    private JsonNode read(HttpResponse<String> response) {
+    private JsonNode parseJson(HttpResponse<String> response) {
         try {
-            return json.readTree(PlainText.ofJson(response.body()));
+            return mapper.readTree(TerminalSanitizer.sanitizeJson(response.body()));
         } catch (IOException e) {
-            throw new UncheckedIOException(base + " answered something other than JSON", e);
+            throw new UncheckedIOException(baseUrl + " answered something other than JSON", e);
         }
     }
 }

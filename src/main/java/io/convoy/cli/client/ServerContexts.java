@@ -29,13 +29,13 @@ public final class ServerContexts {
      * Opens the user's contexts file: {@code CONVOY_CONTEXTS} if set, or else {@code convoy/contexts.json} in the XDG
      * configuration directory.
      */
-    public static ServerContexts of(Map<String, String> environment) {
-        Path settings = Path.of(environment.getOrDefault(
+    public static ServerContexts fromEnvironment(Map<String, String> environment) {
+        Path configDirectory = Path.of(environment.getOrDefault(
                 "XDG_CONFIG_HOME",
                 Path.of(System.getProperty("user.home"), ".config").toString()));
         return new ServerContexts(Path.of(environment.getOrDefault(
                 "CONVOY_CONTEXTS",
-                settings.resolve("convoy").resolve("contexts.json").toString())));
+                configDirectory.resolve("convoy").resolve("contexts.json").toString())));
     }
 
     /**
@@ -43,13 +43,13 @@ public final class ServerContexts {
      *
      * @param token a reference to its token, never the token itself; if null, {@code CONVOY_TOKEN} is sent
      */
-    public record Server(
+    public record ServerContext(
             URI url,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             SecretReference token) {
 
-        public Server {
+        public ServerContext {
             if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("https?")) {
                 throw new IllegalArgumentException(
                         "'" + url + "' is not a server's address: write https://HOST or http://HOST:PORT");
@@ -57,33 +57,33 @@ public final class ServerContexts {
         }
 
         /** Returns a copy of the environment with {@code CONVOY_URL} and {@code CONVOY_TOKEN} set for this server. */
-        Map<String, String> in(Map<String, String> environment) {
-            Map<String, String> all = new TreeMap<>(environment);
-            all.put("CONVOY_URL", url.toString());
+        Map<String, String> applyTo(Map<String, String> environment) {
+            Map<String, String> merged = new TreeMap<>(environment);
+            merged.put("CONVOY_URL", url.toString());
             if (token != null) {
-                all.put(
+                merged.put(
                         "CONVOY_TOKEN",
                         token.findAsConfigured(environment::get)
                                 .orElseThrow(() -> new IllegalStateException("The token for " + url
                                         + " cannot be read from " + token + ": check that it exists")));
             }
-            return all;
+            return merged;
         }
     }
 
     /** The content of the contexts file: all servers by name, and the name of the current one. */
-    public record Known(
+    public record ContextsFile(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String current,
 
-            Map<String, Server> servers) {
+            Map<String, ServerContext> servers) {
 
-        public Known {
+        public ContextsFile {
             servers = new TreeMap<>(servers);
         }
 
-        public Server named(String name) {
-            Server server = servers.get(name);
+        public ServerContext requireServer(String name) {
+            ServerContext server = servers.get(name);
             if (server == null) {
                 throw new IllegalArgumentException("There is no context '" + name + "'; "
                         + (servers.isEmpty()
@@ -94,42 +94,42 @@ public final class ServerContexts {
         }
     }
 
-    public Known known() {
+    public ContextsFile load() {
         try {
-            return Files.exists(file) ? JSON.readValue(file.toFile(), Known.class) : new Known(null, Map.of());
+            return Files.exists(file) ? JSON.readValue(file.toFile(), ContextsFile.class) : new ContextsFile(null, Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read; correct or delete it", e);
         }
     }
 
     /** Adds or replaces a server. It becomes the current context if there is none. */
-    public void add(String name, Server server) {
-        Known known = known();
-        known.servers().put(name, server);
-        write(new Known(known.current() == null ? name : known.current(), known.servers()));
+    public void addContext(String name, ServerContext server) {
+        ContextsFile contexts = load();
+        contexts.servers().put(name, server);
+        save(new ContextsFile(contexts.current() == null ? name : contexts.current(), contexts.servers()));
     }
 
-    public void use(String name) {
-        Known known = known();
-        known.named(name);
-        write(new Known(name, known.servers()));
+    public void useContext(String name) {
+        ContextsFile contexts = load();
+        contexts.requireServer(name);
+        save(new ContextsFile(name, contexts.servers()));
     }
 
-    public void remove(String name) {
-        Known known = known();
-        known.named(name);
-        known.servers().remove(name);
-        write(new Known(name.equals(known.current()) ? null : known.current(), known.servers()));
+    public void removeContext(String name) {
+        ContextsFile contexts = load();
+        contexts.requireServer(name);
+        contexts.servers().remove(name);
+        save(new ContextsFile(name.equals(contexts.current()) ? null : contexts.current(), contexts.servers()));
     }
 
-    private void write(Known known) {
+    private void save(ContextsFile contexts) {
         try {
             Path directory = file.toAbsolutePath().getParent();
             Files.createDirectories(directory);
             // The file is replaced atomically, so that a concurrent reader never sees partial content.
-            Path next = Files.createTempFile(directory, "contexts", ".json");
-            JSON.writerWithDefaultPrettyPrinter().writeValue(next.toFile(), known);
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Path temporaryFile = Files.createTempFile(directory, "contexts", ".json");
+            JSON.writerWithDefaultPrettyPrinter().writeValue(temporaryFile.toFile(), contexts);
+            Files.move(temporaryFile, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be written", e);
         }
@@ -139,15 +139,15 @@ public final class ServerContexts {
      * Returns the name of the context to use. A requested name takes precedence. Otherwise {@code CONVOY_CONTEXT} or
      * the current context applies, unless the environment names a server directly.
      */
-    public Optional<String> meant(Optional<String> asked, Map<String, String> environment) {
-        if (asked.isPresent() || environment.containsKey("CONVOY_URL") || environment.containsKey("CONVOY_PORT")) {
-            return asked;
+    public Optional<String> resolveContextName(Optional<String> requestedName, Map<String, String> environment) {
+        if (requestedName.isPresent() || environment.containsKey("CONVOY_URL") || environment.containsKey("CONVOY_PORT")) {
+            return requestedName;
         }
-        return Optional.ofNullable(environment.get("CONVOY_CONTEXT")).or(() -> Optional.ofNullable(known().current()));
+        return Optional.ofNullable(environment.get("CONVOY_CONTEXT")).or(() -> Optional.ofNullable(load().current()));
     }
 
     /** Creates a client for the server of a context. */
-    public ConvoyClient client(String name, Map<String, String> environment) {
-        return ConvoyClient.of(known().named(name).in(environment));
+    public ConvoyClient createClient(String name, Map<String, String> environment) {
+        return ConvoyClient.fromEnvironment(load().requireServer(name).applyTo(environment));
     }
 }

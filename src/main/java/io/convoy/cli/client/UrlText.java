@@ -9,8 +9,8 @@ public final class UrlText {
     private UrlText() {}
 
     /** Encodes text for a path or a query. Slashes and colons are kept, as in {@code region:aws/us-east-1}. */
-    public static String of(String typed) {
-        return URLEncoder.encode(typed, StandardCharsets.UTF_8)
+    public static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("%2F", "/")
                 .replace("%3A", ":");

@@ -7,9 +7,9 @@ import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.MeantClusters;
-import io.convoy.cli.output.MeantClusters.Outcome;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.ClusterSelectionOptions;
+import io.convoy.cli.output.ClusterSelectionOptions.ClusterResult;
+import io.convoy.cli.output.CommandSession;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -26,10 +26,10 @@ import picocli.CommandLine.Option;
 final class ApproveCommand implements Callable<Integer> {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("cluster", "/cluster"), Column.at("revision", "/revision"), Column.at("digest", "/digest"));
+            Column.fromPointer("cluster", "/cluster"), Column.fromPointer("revision", "/revision"), Column.fromPointer("digest", "/digest"));
 
     @Mixin
-    MeantClusters clusters;
+    ClusterSelectionOptions clusters;
 
     @Option(
             names = "--digest",
@@ -41,23 +41,23 @@ final class ApproveCommand implements Callable<Integer> {
     String comment;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        return MeantClusters.each(session, clusters.names(session), COLUMNS, this::approve);
+        return ClusterSelectionOptions.runForEach(session, clusters.resolveNames(session), COLUMNS, this::approveLatestPlan);
     }
 
-    private Outcome approve(String cluster) {
-        ConvoyClient convoy = session.convoy();
-        String latest = "/clusters/" + UrlText.of(cluster) + "/plans/latest";
-        String approved =
-                digest != null ? digest : convoy.get(latest, PlanBody.class).digest();
-        JsonNode answer = convoy.put(latest + "/approval", Map.of("digest", approved, "comment", comment));
-        return new Outcome(
+    private ClusterResult approveLatestPlan(String cluster) {
+        ConvoyClient client = session.client();
+        String latestPlanPath = "/clusters/" + UrlText.encode(cluster) + "/plans/latest";
+        String approvedDigest =
+                digest != null ? digest : client.get(latestPlanPath, PlanBody.class).digest();
+        JsonNode approval = client.put(latestPlanPath + "/approval", Map.of("digest", approvedDigest, "comment", comment));
+        return new ClusterResult(
                 0,
-                answer,
+                approval,
                 List.of("Approved: " + cluster + " revision "
-                        + Answers.read(answer, ApprovalBody.class).revision() + ", " + approved));
+                        + Answers.read(approval, ApprovalBody.class).revision() + ", " + approvedDigest));
     }
 }

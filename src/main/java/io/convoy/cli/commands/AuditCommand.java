@@ -5,9 +5,9 @@ import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.audit.AuditCheckpoint;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.output.AuditVerdict;
+import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "audit",
         description = "Work with the audit record.",
         mixinStandardHelpOptions = true,
-        subcommands = {AuditCommand.Verify.class, AuditCommand.Checkpoint.class, AuditCommand.Export.class})
+        subcommands = {AuditCommand.VerifyCommand.class, AuditCommand.CheckpointCommand.class, AuditCommand.ExportCommand.class})
 final class AuditCommand {
 
     /** Asks the server to verify the whole hash chain and to check the recorded history against the program's rules. */
@@ -37,10 +37,10 @@ final class AuditCommand {
                 "every limit, window, hold, approval and order, took no action twice and released every lease."
             },
             mixinStandardHelpOptions = true)
-    static final class Verify implements Callable<Integer> {
+    static final class VerifyCommand implements Callable<Integer> {
 
         private static final List<Column> COLUMNS =
-                List.of(Column.at("intact", "/intact"), Column.at("entries", "/entries"), Column.at("head", "/head"));
+                List.of(Column.fromPointer("intact", "/intact"), Column.fromPointer("entries", "/entries"), Column.fromPointer("head", "/head"));
 
         @Option(
                 names = "--against",
@@ -58,33 +58,33 @@ final class AuditCommand {
         String key;
 
         @Mixin
-        Session session;
+        CommandSession session;
 
         @Override
         public Integer call() throws IOException {
-            ConvoyClient convoy = session.convoy();
+            ConvoyClient client = session.client();
             JsonNode verdict = against == null
-                    ? convoy.get("/audit/verification")
-                    : convoy.post("/audit/verification", Map.of("checkpoints", checkpoints(against)));
+                    ? client.get("/audit/verification")
+                    : client.post("/audit/verification", Map.of("checkpoints", readCheckpoints(against)));
             AuditVerificationBody verification = Answers.read(verdict, AuditVerificationBody.class);
-            session.show(verdict, COLUMNS, AuditVerdict.lines(verification));
-            return AuditVerdict.isFine(verification) ? 0 : 1;
+            session.printResult(verdict, COLUMNS, AuditVerificationFormatter.formatLines(verification));
+            return AuditVerificationFormatter.isSuccessful(verification) ? 0 : 1;
         }
 
         /**
          * Reads the checkpoints and verifies their signatures locally, so that the user does not have to trust the
          * server.
          */
-        private List<String> checkpoints(Path file) throws IOException {
-            List<AuditCheckpoint> read = Files.readAllLines(file).stream()
+        private List<String> readCheckpoints(Path file) throws IOException {
+            List<AuditCheckpoint> checkpoints = Files.readAllLines(file).stream()
                     .filter(line -> !line.isBlank())
                     .map(AuditCheckpoint::parse)
                     .toList();
             if (key != null
-                    && !read.stream().allMatch(checkpoint -> checkpoint.publicKey().equals(key))) {
+                    && !checkpoints.stream().allMatch(checkpoint -> checkpoint.publicKey().equals(key))) {
                 throw new IllegalStateException("Not every checkpoint in " + file + " was signed with that key");
             }
-            return read.stream().map(AuditCheckpoint::toString).toList();
+            return checkpoints.stream().map(AuditCheckpoint::toString).toList();
         }
     }
 
@@ -96,14 +96,14 @@ final class AuditCommand {
                 "convoy audit verify --against FILE compares."
             },
             mixinStandardHelpOptions = true)
-    static final class Checkpoint implements Runnable {
+    static final class CheckpointCommand implements Runnable {
 
         @Mixin
-        Session session;
+        CommandSession session;
 
         @Override
         public void run() {
-            session.out().print(session.convoy().getAs("/audit/checkpoint", "text/plain"));
+            session.out().print(session.client().getAs("/audit/checkpoint", "text/plain"));
             session.out().flush();
         }
     }
@@ -116,25 +116,25 @@ final class AuditCommand {
                 "without Convoy."
             },
             mixinStandardHelpOptions = true)
-    static final class Export implements Runnable {
+    static final class ExportCommand implements Runnable {
 
         /**
          * Finds the cursor at the end of a page. The page is printed without parsing it, because each entry's hash
          * covers its exact text.
          */
-        private static final Pattern NEXT = Pattern.compile("\"next\":\"(\\d+)\"}\\s*$");
+        private static final Pattern NEXT_CURSOR = Pattern.compile("\"next\":\"(\\d+)\"}\\s*$");
 
         @Mixin
-        Session session;
+        CommandSession session;
 
         @Override
         public void run() {
-            ConvoyClient convoy = session.convoy();
-            Optional<String> after = Optional.of("0");
-            while (after.isPresent()) {
-                String page = convoy.getAs("/audit?limit=1000&after=" + after.get(), "application/json");
+            ConvoyClient client = session.client();
+            Optional<String> cursor = Optional.of("0");
+            while (cursor.isPresent()) {
+                String page = client.getAs("/audit?limit=1000&after=" + cursor.get(), "application/json");
                 session.out().println(page);
-                after = NEXT.matcher(page).results().map(next -> next.group(1)).findFirst();
+                cursor = NEXT_CURSOR.matcher(page).results().map(match -> match.group(1)).findFirst();
             }
             session.out().flush();
         }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.convoy.base.SecretReference;
 import io.convoy.cli.client.ServerContexts;
-import io.convoy.cli.client.ServerContexts.Known;
-import io.convoy.cli.client.ServerContexts.Server;
+import io.convoy.cli.client.ServerContexts.ContextsFile;
+import io.convoy.cli.client.ServerContexts.ServerContext;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Output;
+import io.convoy.cli.output.OutputOptions;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -28,18 +28,18 @@ import picocli.CommandLine.Spec;
 final class ContextCommand {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("name", "/name"),
-            Column.by("in use", item -> item.path("current").asBoolean() ? "yes" : ""),
-            Column.at("server", "/url"),
-            Column.at("token", "/token"));
+            Column.fromPointer("name", "/name"),
+            Column.computed("in use", item -> item.path("current").asBoolean() ? "yes" : ""),
+            Column.fromPointer("server", "/url"),
+            Column.fromPointer("token", "/token"));
 
     private final ServerContexts contexts;
 
     @Spec
-    CommandSpec command;
+    CommandSpec spec;
 
     ContextCommand() {
-        this(ServerContexts.of(System.getenv()));
+        this(ServerContexts.fromEnvironment(System.getenv()));
     }
 
     ContextCommand(ServerContexts contexts) {
@@ -47,20 +47,20 @@ final class ContextCommand {
     }
 
     @Command(name = "list", description = "List the servers you have named.", mixinStandardHelpOptions = true)
-    int list(@Mixin Output output) {
-        Known known = contexts.known();
+    int listContexts(@Mixin OutputOptions output) {
+        ContextsFile contextsFile = contexts.load();
         ArrayNode items = new ObjectMapper().createArrayNode();
-        known.servers().forEach((name, server) -> items.addObject()
+        contextsFile.servers().forEach((name, server) -> items.addObject()
                 .put("name", name)
-                .put("current", name.equals(known.current()))
+                .put("current", name.equals(contextsFile.current()))
                 .put("url", server.url().toString())
                 .put("token", server.token() == null ? "" : server.token().value()));
-        output.list(out(), items, COLUMNS);
+        output.printItems(out(), items, COLUMNS);
         return 0;
     }
 
     @Command(name = "add", description = "Name a server, or change it.", mixinStandardHelpOptions = true)
-    int add(
+    int addContext(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--url", paramLabel = "URL", required = true, description = "Its address.") URI url,
             @Option(
@@ -71,32 +71,32 @@ final class ContextCommand {
                     @Nullable
                     String token) {
         try {
-            contexts.add(name, new Server(url, token == null ? null : new SecretReference(token)));
+            contexts.addContext(name, new ServerContext(url, token == null ? null : new SecretReference(token)));
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(command.commandLine(), String.valueOf(e.getMessage()), e);
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
-        return say("In use: " + contexts.known().current());
+        return printResult("In use: " + contexts.load().current());
     }
 
     @Command(name = "use", description = "Send the next commands to this server.", mixinStandardHelpOptions = true)
-    int use(@Parameters(paramLabel = "NAME") String name) {
-        contexts.use(name);
-        return say("In use: " + name + ", " + contexts.known().named(name).url());
+    int useContext(@Parameters(paramLabel = "NAME") String name) {
+        contexts.useContext(name);
+        return printResult("In use: " + name + ", " + contexts.load().requireServer(name).url());
     }
 
     @Command(name = "remove", description = "Remove a named server.", mixinStandardHelpOptions = true)
-    int remove(@Parameters(paramLabel = "NAME") String name) {
-        contexts.remove(name);
-        return say("Removed: " + name);
+    int removeContext(@Parameters(paramLabel = "NAME") String name) {
+        contexts.removeContext(name);
+        return printResult("Removed: " + name);
     }
 
-    private int say(String words) {
-        out().println(words);
+    private int printResult(String message) {
+        out().println(message);
         out().flush();
         return 0;
     }
 
     private PrintWriter out() {
-        return command.commandLine().getOut();
+        return spec.commandLine().getOut();
     }
 }

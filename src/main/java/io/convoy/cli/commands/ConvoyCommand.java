@@ -53,12 +53,12 @@ final class ConvoyCommand implements Runnable {
     @picocli.CommandLine.Spec
     picocli.CommandLine.Model.CommandSpec spec;
 
-    static CommandLine commandLine() {
+    static CommandLine createCommandLine() {
         CommandLine convoy = new CommandLine(new ConvoyCommand());
         ServiceLoader.load(OptionalCommand.class).forEach(convoy::addSubcommand);
         SteeringCommands.addTo(convoy);
-        convoy.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, new CommandGroups());
-        return convoy.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(ConvoyCommand::failed);
+        convoy.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, new GroupedCommandListRenderer());
+        return convoy.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(ConvoyCommand::reportFailure);
     }
 
     @Override
@@ -66,7 +66,7 @@ final class ConvoyCommand implements Runnable {
         throw new CommandLine.ParameterException(spec.commandLine(), "Name a command");
     }
 
-    private static int failed(Exception e, CommandLine command, CommandLine.ParseResult arguments) {
+    private static int reportFailure(Exception e, CommandLine command, CommandLine.ParseResult arguments) {
         command.getErr().println(command.getColorScheme().errorText(String.valueOf(e.getMessage())));
         if (e instanceof Refusal refusal) {
             refusal.problems().forEach(problem -> command.getErr().println("  " + problem));

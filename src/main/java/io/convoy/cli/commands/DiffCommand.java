@@ -7,13 +7,13 @@ import io.convoy.api.inventory.ImportBody;
 import io.convoy.api.plans.PlanDifferenceBody;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.FormFiles;
+import io.convoy.cli.client.MultipartForm;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.ImportReport;
 import io.convoy.cli.output.LineDifference;
-import io.convoy.cli.output.PlanDifferenceWords;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.PlanDifferenceFormatter;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.wave.people.ProgramVersions;
 import java.io.IOException;
@@ -37,26 +37,26 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class DiffCommand {
 
-    private static final int DIFFERENT = 2;
+    private static final int EXIT_DIFFERENT = 2;
     private static final String YAML = "application/yaml";
-    private static final List<Column> LINES = List.of(Column.at("line", ""));
+    private static final List<Column> LINE_COLUMNS = List.of(Column.fromPointer("line", ""));
 
     @Command(
             name = "plan",
             description = "Show what changed in a revision of a cluster's plan.",
             mixinStandardHelpOptions = true)
-    int plan(
+    int diffPlan(
             @Parameters(paramLabel = "CLUSTER") String cluster,
             @Option(names = "--revision", description = "(default: ${DEFAULT-VALUE})", defaultValue = "latest")
                     String revision,
             @Option(names = "--against", description = "The revision to compare with (default: the one before).")
                     @Nullable
                     String against,
-            @Mixin Session session) {
-        JsonNode difference = session.convoy()
-                .get("/clusters/" + UrlText.of(cluster) + "/plans/" + UrlText.of(revision) + "/diff"
-                        + (against == null ? "" : "?against=" + UrlText.of(against)));
-        return told(session, difference, PlanDifferenceWords.of(Answers.read(difference, PlanDifferenceBody.class)));
+            @Mixin CommandSession session) {
+        JsonNode difference = session.client()
+                .get("/clusters/" + UrlText.encode(cluster) + "/plans/" + UrlText.encode(revision) + "/diff"
+                        + (against == null ? "" : "?against=" + UrlText.encode(against)));
+        return showDifferences(session, difference, PlanDifferenceFormatter.formatLines(Answers.read(difference, PlanDifferenceBody.class)));
     }
 
     @Command(
@@ -66,74 +66,74 @@ final class DiffCommand {
                 "Without arguments: what changed in the newest version. ./convoy get versions lists them."
             },
             mixinStandardHelpOptions = true)
-    int program(
+    int diffProgram(
             @Parameters(index = "0", arity = "0..1", paramLabel = "VERSION|FILE") @Nullable String one,
             @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION") @Nullable String other,
-            @Mixin Session session)
+            @Mixin CommandSession session)
             throws IOException {
-        ConvoyClient convoy = session.convoy();
-        List<String> present = lines(convoy.getAs("/program", YAML));
+        ConvoyClient client = session.client();
+        List<String> currentLines = splitLines(client.getAs("/program", YAML));
         if (one != null && !isVersion(one)) {
-            String asked = ProgramSerializer.toYaml(ProgramSerializer.parse(Files.readString(readable(one))));
-            return told(session, LineDifference.of(present, lines(asked)));
+            String fileYaml = ProgramSerializer.toYaml(ProgramSerializer.parse(Files.readString(requireReadable(one))));
+            return showDifferences(session, LineDifference.diff(currentLines, splitLines(fileYaml)));
         }
-        List<String> before = version(convoy, one == null ? previous(convoy) : one);
-        return told(session, LineDifference.of(before, other == null ? present : version(convoy, other)));
+        List<String> earlierLines = fetchVersionLines(client, one == null ? findPreviousVersion(client) : one);
+        return showDifferences(session, LineDifference.diff(earlierLines, other == null ? currentLines : fetchVersionLines(client, other)));
     }
 
     @Command(
             name = "inventory",
             description = "Show what importing a file would change.",
             mixinStandardHelpOptions = true)
-    int inventory(@Parameters(paramLabel = "FILE") String file, @Mixin Session session) throws IOException {
-        JsonNode result = session.convoy()
-                .postForm("/inventory/imports?dryRun=true", FormFiles.of(List.of(Path.of(file)), Optional.empty()));
+    int diffInventory(@Parameters(paramLabel = "FILE") String file, @Mixin CommandSession session) throws IOException {
+        JsonNode result = session.client()
+                .postForm("/inventory/imports?dryRun=true", MultipartForm.of(List.of(Path.of(file)), Optional.empty()));
         ImportReport.show(session, result);
         ImportBody changes = Answers.read(result, ImportBody.class);
-        boolean alike = changes.added().isEmpty()
+        boolean unchanged = changes.added().isEmpty()
                 && changes.changed().isEmpty()
                 && changes.missing().isEmpty();
-        return alike ? 0 : DIFFERENT;
+        return unchanged ? 0 : EXIT_DIFFERENT;
     }
 
-    private static int told(Session session, JsonNode difference, List<String> lines) {
-        session.show(difference, List.of(), lines.isEmpty() ? List.of("No differences") : lines);
-        return lines.isEmpty() ? 0 : DIFFERENT;
+    private static int showDifferences(CommandSession session, JsonNode difference, List<String> lines) {
+        session.printResult(difference, List.of(), lines.isEmpty() ? List.of("No differences") : lines);
+        return lines.isEmpty() ? 0 : EXIT_DIFFERENT;
     }
 
-    private static int told(Session session, List<String> lines) {
+    private static int showDifferences(CommandSession session, List<String> lines) {
         ArrayNode difference = JsonNodeFactory.instance.arrayNode();
         lines.forEach(difference::add);
-        if (session.isForPeople()) {
-            session.say(lines.isEmpty() ? List.of("No differences") : lines);
+        if (session.isHumanReadable()) {
+            session.printMessages(lines.isEmpty() ? List.of("No differences") : lines);
         } else {
-            session.list(difference, LINES);
+            session.printList(difference, LINE_COLUMNS);
         }
-        return lines.isEmpty() ? 0 : DIFFERENT;
+        return lines.isEmpty() ? 0 : EXIT_DIFFERENT;
     }
 
     private static boolean isVersion(String text) {
         return text.matches("\\d{1,9}");
     }
 
-    private static String previous(ConvoyClient convoy) {
+    private static String findPreviousVersion(ConvoyClient client) {
         List<ProgramVersions.Version> versions =
-                convoy.getItems("/program/versions?limit=2", ProgramVersions.Version.class);
+                client.getItems("/program/versions?limit=2", ProgramVersions.Version.class);
         if (versions.size() < 2) {
             throw new IllegalStateException("The program has no earlier version to compare with");
         }
         return Long.toString(versions.get(1).version());
     }
 
-    private static List<String> version(ConvoyClient convoy, String number) {
-        return lines(convoy.getAs("/program/versions/" + number, YAML));
+    private static List<String> fetchVersionLines(ConvoyClient client, String number) {
+        return splitLines(client.getAs("/program/versions/" + number, YAML));
     }
 
-    private static List<String> lines(String text) {
+    private static List<String> splitLines(String text) {
         return text.lines().toList();
     }
 
-    private static Path readable(String file) {
+    private static Path requireReadable(String file) {
         Path path = Path.of(file);
         if (!Files.isReadable(path)) {
             throw new IllegalStateException("There is no readable file " + file);

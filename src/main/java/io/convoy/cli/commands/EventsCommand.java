@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.audit.AuditEntryBody;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,15 +21,15 @@ import picocli.CommandLine.Option;
 @Command(name = "events", description = "Show decisions and actions, the newest last.", mixinStandardHelpOptions = true)
 final class EventsCommand implements Callable<Integer> {
 
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     static final List<Column> COLUMNS = List.of(
-            Column.at("number", "/sequence"),
-            Column.by("at", event -> Times.second(event.path("at"))),
-            Column.at("who", "/actor"),
-            Column.at("what", "/act"),
-            Column.at("of", "/subject"),
-            Column.by("details", event -> event.path("details").toString()).onlyWide());
+            Column.fromPointer("number", "/sequence"),
+            Column.computed("at", event -> TimestampFormatter.formatToSecond(event.path("at"))),
+            Column.fromPointer("who", "/actor"),
+            Column.fromPointer("what", "/act"),
+            Column.fromPointer("of", "/subject"),
+            Column.computed("details", event -> event.path("details").toString()).wideOnly());
 
     @Option(
             names = {"-f", "--follow"},
@@ -48,29 +48,29 @@ final class EventsCommand implements Callable<Integer> {
     String subject;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        ConvoyClient convoy = session.convoy();
-        String only = subject == null ? "" : "&subject=" + UrlText.of(subject);
-        String seen = newest(convoy.get("/audit?last=1").path("items"), "0");
-        JsonNode events = convoy.get("/audit?last=" + last + only).path("items");
-        session.list(events, COLUMNS);
+        ConvoyClient client = session.client();
+        String subjectFilter = subject == null ? "" : "&subject=" + UrlText.encode(subject);
+        String lastSequence = findNewestSequence(client.get("/audit?last=1").path("items"), "0");
+        JsonNode events = client.get("/audit?last=" + last + subjectFilter).path("items");
+        session.printList(events, COLUMNS);
         while (follow) {
-            seen = newest(events, seen);
-            Patience.pause(EVERY);
-            events = convoy.get("/audit?after=" + seen + only).path("items");
+            lastSequence = findNewestSequence(events, lastSequence);
+            Sleeper.sleep(POLL_INTERVAL);
+            events = client.get("/audit?after=" + lastSequence + subjectFilter).path("items");
             if (!events.isEmpty()) {
-                session.list(events, COLUMNS);
+                session.printList(events, COLUMNS);
             }
         }
         return 0;
     }
 
-    private static String newest(JsonNode events, String otherwise) {
+    private static String findNewestSequence(JsonNode events, String fallback) {
         return events.isEmpty()
-                ? otherwise
+                ? fallback
                 : Long.toString(Answers.read(events.get(events.size() - 1), AuditEntryBody.class)
                         .sequence());
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
 import io.convoy.evidence.Evidence;
 import io.convoy.execution.notes.Measurement;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class EvidenceCommand implements Callable<Integer> {
 
-    private static final int MOST_ROWS = 10;
+    private static final int MAX_ROWS = 10;
 
     @Parameters(paramLabel = "CLUSTER")
     String cluster;
@@ -48,30 +48,30 @@ final class EvidenceCommand implements Callable<Integer> {
     Path file;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() throws IOException {
-        ConvoyClient convoy = session.convoy();
-        String path = "/clusters/" + UrlText.of(cluster) + "/evidence";
+        ConvoyClient client = session.client();
+        String path = "/clusters/" + UrlText.encode(cluster) + "/evidence";
         if (file == null) {
-            JsonNode evidence = convoy.get(path);
-            session.show(evidence, List.of(), words(Answers.read(evidence, Evidence.class)));
+            JsonNode evidence = client.get(path);
+            session.printResult(evidence, List.of(), formatEvidence(Answers.read(evidence, Evidence.class)));
         } else {
-            boolean page = file.toString().toLowerCase(Locale.ROOT).endsWith(".html");
-            Files.writeString(file, convoy.getAs(path, page ? "text/html" : "application/json"));
-            session.did(cluster, "evidence saved", "Wrote the evidence of " + cluster + " to " + file);
+            boolean asHtml = file.toString().toLowerCase(Locale.ROOT).endsWith(".html");
+            Files.writeString(file, client.getAs(path, asHtml ? "text/html" : "application/json"));
+            session.printActionResult(cluster, "evidence saved", "Wrote the evidence of " + cluster + " to " + file);
         }
         return 0;
     }
 
-    private static List<String> words(Evidence evidence) {
+    private static List<String> formatEvidence(Evidence evidence) {
         List<String> lines = new ArrayList<>();
         lines.add(evidence.cluster() + ": " + evidence.outcome() + ", "
-                + evidence.ended().map(Times::minute).orElse("since " + Times.minute(evidence.began())));
+                + evidence.ended().map(TimestampFormatter::formatToMinute).orElse("since " + TimestampFormatter.formatToMinute(evidence.began())));
         lines.add(evidence.plan().summary());
         evidence.approvals()
-                .forEach(approval -> lines.add("Approved by " + approval.by() + ", " + Times.minute(approval.at())));
+                .forEach(approval -> lines.add("Approved by " + approval.by() + ", " + TimestampFormatter.formatToMinute(approval.at())));
         evidence.losses().forEach(loss -> lines.add("Loss accepted by " + describeDecision(loss)));
         evidence.decisions().stream()
                 .filter(decision -> decision.what().matches("(?s)step\\.(overridden|waived) .*"))
@@ -80,11 +80,11 @@ final class EvidenceCommand implements Callable<Integer> {
         for (Evidence.StepEvidence step : evidence.steps()) {
             if (step.check() && step.status().equals("DONE")) {
                 lines.add("");
-                lines.add(step.title() + " (" + step.at().map(Times::minute).orElse("") + ")");
+                lines.add(step.title() + " (" + step.at().map(TimestampFormatter::formatToMinute).orElse("") + ")");
                 step.seen().forEach(note -> lines.add("  " + note));
             }
         }
-        evidence.measurements().forEach(measurement -> lines.addAll(describe(measurement)));
+        evidence.measurements().forEach(measurement -> lines.addAll(formatMeasurement(measurement)));
         return lines;
     }
 
@@ -92,16 +92,16 @@ final class EvidenceCommand implements Callable<Integer> {
         return decision.by() + ": " + decision.what() + " (" + decision.comment() + ")";
     }
 
-    private static List<String> describe(Measurement measurement) {
+    private static List<String> formatMeasurement(Measurement measurement) {
         List<String> lines =
-                new ArrayList<>(List.of("", measurement.title() + " (" + Times.minute(measurement.at()) + ")"));
+                new ArrayList<>(List.of("", measurement.title() + " (" + TimestampFormatter.formatToMinute(measurement.at()) + ")"));
         measurement.rows().stream()
-                .limit(MOST_ROWS)
+                .limit(MAX_ROWS)
                 .forEach(row -> lines.add(IntStream.range(0, row.size())
                         .mapToObj(column -> measurement.columns().get(column) + ": " + row.get(column))
                         .collect(Collectors.joining("; ", "  ", ""))));
-        if (measurement.rows().size() > MOST_ROWS) {
-            lines.add("  and " + (measurement.rows().size() - MOST_ROWS) + " more; --save writes all");
+        if (measurement.rows().size() > MAX_ROWS) {
+            lines.add("  and " + (measurement.rows().size() - MAX_ROWS) + " more; --save writes all");
         }
         measurement.unobserved().forEach(gap -> lines.add("  Not observed: " + gap));
         return lines;

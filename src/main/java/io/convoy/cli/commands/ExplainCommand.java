@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.ExplanationWords;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.ExplanationFormatter;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.wave.people.Explanation;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,21 +21,21 @@ import picocli.CommandLine.Parameters;
 final class ExplainCommand implements Callable<Integer> {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("cluster", "/cluster"),
-            Column.at("moving", "/moving"),
-            Column.at("kept by", "/keptBy"),
-            Column.at("reason", "/reason"));
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("moving", "/moving"),
+            Column.fromPointer("kept by", "/keptBy"),
+            Column.fromPointer("reason", "/reason"));
 
     @Parameters(paramLabel = "CLUSTER")
     String cluster;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        JsonNode why = session.convoy().get("/clusters/" + UrlText.of(cluster) + "/explain");
-        session.show(why, COLUMNS, ExplanationWords.of(Answers.read(why, Explanation.class)));
+        JsonNode explanation = session.client().get("/clusters/" + UrlText.encode(cluster) + "/explain");
+        session.printResult(explanation, COLUMNS, ExplanationFormatter.formatLines(Answers.read(explanation, Explanation.class)));
         return 0;
     }
 }

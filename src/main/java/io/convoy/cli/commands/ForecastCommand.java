@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.program.ForecastBody;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,22 +23,22 @@ import picocli.CommandLine.Mixin;
 final class ForecastCommand implements Callable<Integer> {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("wave", "/wave"),
-            Column.by("P50", end -> moment(end.path("p50"))),
-            Column.by("P80", end -> moment(end.path("p80"))),
-            Column.by("P90", end -> moment(end.path("p90"))));
+            Column.fromPointer("wave", "/wave"),
+            Column.computed("P50", row -> formatEndTime(row.path("p50"))),
+            Column.computed("P80", row -> formatEndTime(row.path("p80"))),
+            Column.computed("P90", row -> formatEndTime(row.path("p90"))));
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        ForecastBody forecast = session.convoy().get("/forecast", ForecastBody.class);
+        ForecastBody forecast = session.client().get("/forecast", ForecastBody.class);
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         forecast.waves().forEach((wave, finish) -> addRow(rows, wave, finish));
         addRow(rows, "the program", forecast.end());
-        session.list(rows, COLUMNS);
-        session.say(forecast.left().entrySet().stream()
+        session.printList(rows, COLUMNS);
+        session.printMessages(forecast.left().entrySet().stream()
                 .map(cluster -> cluster.getKey() + " never ends: " + cluster.getValue())
                 .toList());
         return 0;
@@ -52,7 +52,7 @@ final class ForecastCommand implements Callable<Integer> {
                 .put("p90", finish.p90());
     }
 
-    private static String moment(JsonNode text) {
-        return text.asText().equals("never") ? "never" : Times.minute(text);
+    private static String formatEndTime(JsonNode text) {
+        return text.asText().equals("never") ? "never" : TimestampFormatter.formatToMinute(text);
     }
 }

@@ -1,10 +1,10 @@
 package io.convoy.cli.commands;
 
-import io.convoy.cli.client.Pages;
+import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Watching;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.WatchOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -45,15 +45,15 @@ final class GetCommand implements Callable<Integer> {
     String cluster;
 
     @Mixin
-    Watching watching;
+    WatchOption watchOption;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        String path = what.path() + filter();
-        watching.list(session, () -> Pages.all(session.convoy(), path), what.columns());
+        String path = what.path() + buildFilterQuery();
+        watchOption.printList(session, () -> PagedListReader.fetchAll(session.client(), path), what.columns());
         return 0;
     }
 
@@ -61,16 +61,16 @@ final class GetCommand implements Callable<Integer> {
      * Builds the query string from the given filters. The server rejects a filter that does not apply to the listed
      * kind.
      */
-    private String filter() {
-        Map<String, @Nullable String> given = new LinkedHashMap<>();
-        given.put("select", select);
-        given.put("state", state);
-        given.put("wave", wave);
-        given.put("cluster", cluster);
+    private String buildFilterQuery() {
+        Map<String, @Nullable String> filters = new LinkedHashMap<>();
+        filters.put("select", select);
+        filters.put("state", state);
+        filters.put("wave", wave);
+        filters.put("cluster", cluster);
         String separator = what.path().contains("?") ? "&" : "?";
-        String query = given.entrySet().stream()
-                .filter(one -> one.getValue() != null)
-                .map(one -> one.getKey() + "=" + UrlText.of(String.valueOf(one.getValue())))
+        String query = filters.entrySet().stream()
+                .filter(filter -> filter.getValue() != null)
+                .map(filter -> filter.getKey() + "=" + UrlText.encode(String.valueOf(filter.getValue())))
                 .collect(Collectors.joining("&"));
         return query.isEmpty() ? "" : separator + query;
     }

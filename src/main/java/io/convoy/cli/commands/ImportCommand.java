@@ -3,9 +3,9 @@ package io.convoy.cli.commands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.FormFiles;
+import io.convoy.cli.client.MultipartForm;
 import io.convoy.cli.output.ImportReport;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class ImportCommand implements Callable<Integer> {
     private static final String YAML = "application/yaml";
 
     @ArgGroup(multiplicity = "1")
-    Origin origin;
+    ImportSource source;
 
     @Option(
             names = "--format",
@@ -85,10 +85,10 @@ final class ImportCommand implements Callable<Integer> {
     Integer confirm;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     /** The source of an import: either files or a running cluster. */
-    static final class Origin {
+    static final class ImportSource {
 
         @Parameters(
                 paramLabel = "FILE",
@@ -100,11 +100,11 @@ final class ImportCommand implements Callable<Integer> {
 
         @ArgGroup(exclusive = false)
         @Nullable
-        Running running;
+        DiscoveryOptions discovery;
     }
 
     /** The options for reading a running cluster that the server can reach. */
-    static final class Running {
+    static final class DiscoveryOptions {
 
         @Option(
                 names = "--discover",
@@ -132,60 +132,60 @@ final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ConvoyClient convoy = session.convoy();
+        ConvoyClient client = session.client();
         if (write != null && Files.exists(write)) {
             throw new IllegalStateException(write + " already exists: name another file with --write");
         }
         if (destination != null && write == null) {
-            throw session.misused("--to needs --write: correct the proposed targets in that file, then import it");
+            throw session.usageError("--to needs --write: correct the proposed targets in that file, then import it");
         }
-        if (origin.running != null) {
-            discover(convoy, origin.running);
-        } else if (origin.files != null) {
-            store(convoy, FormFiles.of(origin.files, Optional.ofNullable(mapping)));
+        if (source.discovery != null) {
+            discoverCluster(client, source.discovery);
+        } else if (source.files != null) {
+            importFiles(client, MultipartForm.of(source.files, Optional.ofNullable(mapping)));
         }
         return 0;
     }
 
-    private void discover(ConvoyClient convoy, Running running) throws IOException {
-        Map<String, Object> request = new HashMap<>(Map.of("address", running.address, "access", running.access));
-        if (running.credentials != null) {
-            request.put("credentials", running.credentials);
+    private void discoverCluster(ConvoyClient client, DiscoveryOptions discovery) throws IOException {
+        Map<String, Object> request = new HashMap<>(Map.of("address", discovery.address, "access", discovery.access));
+        if (discovery.credentials != null) {
+            request.put("credentials", discovery.credentials);
         }
-        String yaml = convoy.postFor("/inventory/discoveries", request, YAML);
-        session.say(yaml.lines()
+        String yaml = client.postAs("/inventory/discoveries", request, YAML);
+        session.printMessages(yaml.lines()
                 .takeWhile(line -> line.startsWith("# Warning: "))
                 .map(line -> line.substring("# ".length()))
                 .toList());
         if (write == null) {
-            ImportReport.show(session, convoy.postBytes(path(), yaml.getBytes(UTF_8)));
+            ImportReport.show(session, client.postBytes(importPath(), yaml.getBytes(UTF_8)));
         } else {
-            keep(yaml, write);
+            writeInventory(yaml, write);
         }
     }
 
-    private void store(ConvoyClient convoy, FormFiles files) throws IOException {
+    private void importFiles(ConvoyClient client, MultipartForm files) throws IOException {
         if (write == null) {
-            ImportReport.show(session, convoy.postForm(path(), files));
+            ImportReport.show(session, client.postForm(importPath(), files));
         } else {
-            keep(convoy.postFormFor("/inventory/imports?dryRun=true" + ofFormat(), files, YAML), write);
+            writeInventory(client.postFormAs("/inventory/imports?dryRun=true" + formatParameter(), files, YAML), write);
         }
     }
 
-    private void keep(String yaml, Path file) throws IOException {
-        String complete = destination == null
+    private void writeInventory(String yaml, Path file) throws IOException {
+        String yamlWithTargets = destination == null
                 ? yaml
-                : ProposedTargets.to(destination, strategy).addTo(yaml);
-        Files.writeString(file, complete, StandardOpenOption.CREATE_NEW);
-        session.did(file.toString(), "written", "Written: " + file);
+                : ProposedTargets.parse(destination, strategy).addToInventory(yaml);
+        Files.writeString(file, yamlWithTargets, StandardOpenOption.CREATE_NEW);
+        session.printActionResult(file.toString(), "written", "Written: " + file);
     }
 
-    private String path() {
+    private String importPath() {
         return "/inventory/imports?dryRun=" + dryRun + "&prune=" + prune
-                + (confirm == null ? "" : "&confirm=" + confirm) + ofFormat();
+                + (confirm == null ? "" : "&confirm=" + confirm) + formatParameter();
     }
 
-    private String ofFormat() {
+    private String formatParameter() {
         return format == null ? "" : "&format=" + URLEncoder.encode(format, UTF_8);
     }
 }

@@ -7,11 +7,11 @@ import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.MeantClusters;
-import io.convoy.cli.output.MeantClusters.Outcome;
+import io.convoy.cli.output.ClusterSelectionOptions;
+import io.convoy.cli.output.ClusterSelectionOptions.ClusterResult;
 import io.convoy.cli.output.PlanFiles;
 import io.convoy.cli.output.PlanOutline;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,27 +31,27 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class PlanCommand implements Callable<Integer> {
 
-    private static final int BLOCKED = 2;
+    private static final int EXIT_BLOCKED = 2;
 
-    static final List<Column> STEPS = List.of(
-            Column.at("step", "/id"),
-            Column.at("phase", "/phase"),
-            Column.at("what", "/title"),
-            Column.by(
+    static final List<Column> STEP_COLUMNS = List.of(
+            Column.fromPointer("step", "/id"),
+            Column.fromPointer("phase", "/phase"),
+            Column.fromPointer("what", "/title"),
+            Column.computed(
                     "expected",
                     step -> DurationText.format(
                             Duration.parse(step.path("expected").asText("PT0S")))),
-            Column.by("undo", step -> step.path("undo").has("step") ? "yes" : "–"),
-            Column.at("why", "/why").onlyWide());
+            Column.computed("undo", step -> step.path("undo").has("step") ? "yes" : "–"),
+            Column.fromPointer("why", "/why").wideOnly());
 
-    private static final List<Column> PLANS = List.of(
-            Column.at("cluster", "/cluster"),
-            Column.at("revision", "/revision"),
-            Column.at("digest", "/digest"),
-            Column.by("blocked", made -> PlanOutline.of(made).describeBlockers().isEmpty() ? "" : "blocked"));
+    private static final List<Column> PLAN_COLUMNS = List.of(
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("revision", "/revision"),
+            Column.fromPointer("digest", "/digest"),
+            Column.computed("blocked", revision -> PlanOutline.of(revision).describeBlockers().isEmpty() ? "" : "blocked"));
 
     @Mixin
-    MeantClusters clusters;
+    ClusterSelectionOptions clusters;
 
     @Option(
             names = "--directory",
@@ -60,49 +60,49 @@ final class PlanCommand implements Callable<Integer> {
     Path directory;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        List<String> names = clusters.names(session);
-        return names.size() == 1 && clusters.isNamed()
-                ? one(names.get(0))
-                : MeantClusters.each(session, names, PLANS, this::oneOfMany);
+        List<String> names = clusters.resolveNames(session);
+        return names.size() == 1 && clusters.isExplicit()
+                ? planSingleCluster(names.get(0))
+                : ClusterSelectionOptions.runForEach(session, names, PLAN_COLUMNS, this::planWithSummary);
     }
 
-    private int one(String cluster) {
-        JsonNode revision = made(cluster);
+    private int planSingleCluster(String cluster) {
+        JsonNode revision = createPlan(cluster);
         PlanOutline plan = PlanOutline.of(revision);
         List<String> blockers = plan.describeBlockers();
-        session.say(blockers);
-        session.list(revision.at("/plan/steps"), STEPS);
+        session.printMessages(blockers);
+        session.printList(revision.at("/plan/steps"), STEP_COLUMNS);
         // The table is longer than a screen, so blockers are printed twice: scripts read the first line, and users the
         // last ones.
-        session.say(plan.describeWarnings());
-        session.say(blockers);
-        return blockers.isEmpty() ? 0 : BLOCKED;
+        session.printMessages(plan.describeWarnings());
+        session.printMessages(blockers);
+        return blockers.isEmpty() ? 0 : EXIT_BLOCKED;
     }
 
-    private Outcome oneOfMany(String cluster) {
-        JsonNode revision = made(cluster);
+    private ClusterResult planWithSummary(String cluster) {
+        JsonNode revision = createPlan(cluster);
         PlanOutline plan = PlanOutline.of(revision);
         List<String> blockers = plan.describeBlockers();
         String summary =
                 cluster + ": revision " + Answers.read(revision, PlanBody.class).revision() + ", "
                         + plan.describeLength() + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
-        return new Outcome(blockers.isEmpty() ? 0 : BLOCKED, revision, List.of(summary));
+        return new ClusterResult(blockers.isEmpty() ? 0 : EXIT_BLOCKED, revision, List.of(summary));
     }
 
-    private JsonNode made(String cluster) {
-        ConvoyClient convoy = session.convoy();
-        JsonNode revision = convoy.post("/clusters/" + UrlText.of(cluster) + "/plans", Map.of());
-        write(convoy, cluster, PlanOutline.of(revision).fleet());
+    private JsonNode createPlan(String cluster) {
+        ConvoyClient client = session.client();
+        JsonNode revision = client.post("/clusters/" + UrlText.encode(cluster) + "/plans", Map.of());
+        writePlanFiles(client, cluster, PlanOutline.of(revision).fleet());
         return revision;
     }
 
-    private void write(ConvoyClient convoy, String cluster, String fleet) {
+    private void writePlanFiles(ConvoyClient client, String cluster, String fleet) {
         try {
-            PlanFiles.write(convoy, cluster, fleet, directory)
+            PlanFiles.writeLatestPlan(client, cluster, fleet, directory)
                     .forEach(file -> session.err().println("Written: " + file));
         } catch (IOException e) {
             throw new UncheckedIOException("The plan of " + cluster + " cannot be written to " + directory, e);

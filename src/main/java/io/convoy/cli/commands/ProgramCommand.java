@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.program.form.Selection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,26 +32,26 @@ final class ProgramCommand implements Callable<Integer> {
     boolean allowEmpty;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() throws IOException {
-        ConvoyClient convoy = session.convoy();
+        ConvoyClient client = session.client();
         if (file != null) {
             if (!Files.isReadable(file)) {
                 throw new IllegalStateException("There is no readable file " + file);
             }
-            convoy.putYaml("/program" + (allowEmpty ? "?allowEmpty=true" : ""), Files.readAllBytes(file));
+            client.putYaml("/program" + (allowEmpty ? "?allowEmpty=true" : ""), Files.readAllBytes(file));
         }
-        if (!session.isForPeople()) {
-            session.show(convoy.get("/program"), List.of(), List.of());
-        } else if (convoy.get(Listing.VERSIONS.path()).path("items").isEmpty()) {
-            session.say(List.of(
+        if (!session.isHumanReadable()) {
+            session.printResult(client.get("/program"), List.of(), List.of());
+        } else if (client.get(Listing.VERSIONS.path()).path("items").isEmpty()) {
+            session.printMessages(List.of(
                     "There is no program yet, so nothing starts. Let Convoy propose one, review it, and apply it:",
                     "  ./convoy simulate INVENTORY --propose > program.yaml",
                     "  ./convoy program program.yaml"));
         } else {
-            session.say(words(convoy));
+            session.printMessages(formatProgram(client));
         }
         return 0;
     }
@@ -60,10 +60,10 @@ final class ProgramCommand implements Callable<Integer> {
      * Returns the program as YAML that can be edited and uploaded again, with a comment for each selector that matches
      * no cluster.
      */
-    private static List<String> words(ConvoyClient convoy) {
+    private static List<String> formatProgram(ConvoyClient client) {
         List<String> lines = new ArrayList<>(
-                convoy.getAs("/program", "application/yaml").lines().toList());
-        for (Selection selection : convoy.getItems("/program/selections", Selection.class)) {
+                client.getAs("/program", "application/yaml").lines().toList());
+        for (Selection selection : client.getItems("/program/selections", Selection.class)) {
             if (selection.clusters() == 0) {
                 lines.add("# " + selection.pointer() + " '" + selection.select() + "' selects 0 clusters");
             }

@@ -28,29 +28,29 @@ record ProposedTargets(String provider, String region, String strategy) {
             .build();
 
     /** Parses a destination such as {@code gcp/us-east1}. */
-    static ProposedTargets to(String place, String strategy) {
-        String[] parts = place.split("/", -1);
+    static ProposedTargets parse(String destination, String strategy) {
+        String[] parts = destination.split("/", -1);
         if (parts.length != 2 || parts[0].isBlank() || parts[1].isBlank()) {
             throw new IllegalArgumentException(
-                    "'" + place + "' is not a place: write its provider and region, as in gcp/us-east1");
+                    "'" + destination + "' is not a place: write its provider and region, as in gcp/us-east1");
         }
         return new ProposedTargets(parts[0], parts[1], strategy);
     }
 
-    String addTo(String inventory) {
+    String addToInventory(String inventory) {
         try {
-            JsonNode file = YAML.readTree(inventory);
-            StreamSupport.stream(file.path("clusters").spliterator(), false)
+            JsonNode root = YAML.readTree(inventory);
+            StreamSupport.stream(root.path("clusters").spliterator(), false)
                     .filter(cluster -> !cluster.has("target"))
-                    .forEach(cluster -> add((ObjectNode) cluster));
-            return YAML.writeValueAsString(file);
+                    .forEach(cluster -> addTarget((ObjectNode) cluster));
+            return YAML.writeValueAsString(root);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("The inventory that the server wrote cannot be read", e);
         }
     }
 
-    private void add(ObjectNode cluster) {
-        JsonNode old = cluster.path("datacenters").path(0);
+    private void addTarget(ObjectNode cluster) {
+        JsonNode sourceDatacenter = cluster.path("datacenters").path(0);
         ObjectNode target = cluster.putObject("target");
         if (!strategy.isEmpty()) {
             target.put("strategy", strategy);
@@ -60,22 +60,22 @@ record ProposedTargets(String provider, String region, String strategy) {
         ObjectNode datacenter = target.putArray("datacenters")
                 .addObject()
                 .put("name", provider + "-" + region)
-                .put("replaces", old.path("name").asText())
+                .put("replaces", sourceDatacenter.path("name").asText())
                 .put("provider", provider)
                 .put("region", region);
         ArrayNode racks = datacenter.putArray("racks");
-        nodesPerRack(old).values().forEach(nodes -> racks.addObject()
+        countNodesPerRack(sourceDatacenter).values().forEach(nodeCount -> racks.addObject()
                 .put("name", "rack" + racks.size())
-                .put("nodes", nodes));
+                .put("nodes", nodeCount));
     }
 
-    private static Map<String, Integer> nodesPerRack(JsonNode datacenter) {
-        Map<String, Integer> nodes = new LinkedHashMap<>();
+    private static Map<String, Integer> countNodesPerRack(JsonNode datacenter) {
+        Map<String, Integer> nodeCounts = new LinkedHashMap<>();
         datacenter
                 .path("racks")
-                .forEach(rack -> nodes.merge(
+                .forEach(rack -> nodeCounts.merge(
                         rack.path("name").asText(), rack.path("nodes").asInt(), Integer::sum));
-        datacenter.path("nodes").forEach(node -> nodes.merge(node.path("rack").asText(), 1, Integer::sum));
-        return nodes;
+        datacenter.path("nodes").forEach(node -> nodeCounts.merge(node.path("rack").asText(), 1, Integer::sum));
+        return nodeCounts;
     }
 }

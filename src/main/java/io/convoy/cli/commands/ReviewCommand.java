@@ -6,7 +6,7 @@ import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
 import io.convoy.cli.output.PlanOutline;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,25 +21,25 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class ReviewCommand implements Callable<Integer> {
 
-    private static final int BLOCKED = 2;
+    private static final int EXIT_BLOCKED = 2;
 
     @Parameters(paramLabel = "CLUSTER")
     String cluster;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        ConvoyClient convoy = session.convoy();
-        String path = "/clusters/" + UrlText.of(cluster) + "/plans/latest";
-        JsonNode plan = convoy.get(path);
+        ConvoyClient client = session.client();
+        String path = "/clusters/" + UrlText.encode(cluster) + "/plans/latest";
+        JsonNode plan = client.get(path);
         List<String> blockers = PlanOutline.of(plan).describeBlockers();
-        session.say(blockers);
-        session.say(ClusterOverview.of(convoy, cluster));
-        session.say(describeClients(convoy.get("/clusters/" + UrlText.of(cluster) + "/clients", ClientsBody.class)));
-        session.show(plan, List.of(), List.of("", convoy.getAs(path, "text/markdown")));
-        return blockers.isEmpty() ? 0 : BLOCKED;
+        session.printMessages(blockers);
+        session.printMessages(ClusterOverview.fetchLines(client, cluster));
+        session.printMessages(describeClients(client.get("/clusters/" + UrlText.encode(cluster) + "/clients", ClientsBody.class)));
+        session.printResult(plan, List.of(), List.of("", client.getAs(path, "text/markdown")));
+        return blockers.isEmpty() ? 0 : EXIT_BLOCKED;
     }
 
     private static List<String> describeClients(ClientsBody body) {

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 final class SimulateCommand implements Callable<Integer> {
 
-    private static final ByteSize LARGEST = ByteSize.parse("256MiB");
+    private static final ByteSize MAX_INVENTORY_SIZE = ByteSize.parse("256MiB");
 
     @Parameters(paramLabel = "FILE", description = "The inventory file; its extension tells the format.")
     Path file;
@@ -98,84 +98,84 @@ final class SimulateCommand implements Callable<Integer> {
         if (runs < 1) {
             throw new IllegalStateException("--runs must be 1 or more, not " + runs);
         }
-        Fleet fleet = fleet();
+        Fleet fleet = readFleet();
         if (propose) {
-            out.print(ProgramSerializer.toYaml(proposal(fleet)));
+            out.print(ProgramSerializer.toYaml(proposeProgram(fleet)));
             out.flush();
             return 0;
         }
-        Program asked = program(fleet);
-        Scenario scenario = scenario(asked, fleet);
+        Program effectiveProgram = loadProgram(fleet);
+        Scenario scenario = createScenario(effectiveProgram, fleet);
         SimulationReport report = new SimulationReport(out, scenario.roster());
-        DetailedSimulation expected = DetailedSimulation.of(scenario.withRandomness(RandomnessModel.DETERMINISTIC), seed);
-        report.begins(fleet.name(), scenario.initialSituation().now());
+        DetailedSimulation expectedRun = DetailedSimulation.of(scenario.withRandomness(RandomnessModel.DETERMINISTIC), seed);
+        report.printHeader(fleet.name(), scenario.initialSituation().now());
         SimulationProgress progress = new SimulationProgress(out, runs);
-        MonteCarloForecast forecast = MonteCarloForecast.of(scenario, runs, seed, progress::one);
+        MonteCarloForecast forecast = MonteCarloForecast.of(scenario, runs, seed, progress::increment);
         progress.finish();
-        report.waves(expected.result(), forecast);
-        report.chain(expected);
-        report.costs(LimitCost.estimateAll(
-                asked, variant -> Simulator.simulate(scenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)
+        report.printWaves(expectedRun.result(), forecast);
+        report.printCriticalChain(expectedRun);
+        report.printRuleCosts(LimitCost.estimateAll(
+                effectiveProgram, variant -> Simulator.simulate(createScenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)
                         .duration()));
-        report.left(expected);
-        draw(out, expected);
+        report.printUnfinishedClusters(expectedRun);
+        writeGanttChart(out, expectedRun);
         return 0;
     }
 
-    private void draw(PrintWriter out, DetailedSimulation expected) throws IOException {
+    private void writeGanttChart(PrintWriter out, DetailedSimulation expectedRun) throws IOException {
         if (gantt != null) {
-            Files.writeString(gantt, SimulationChart.render(expected));
+            Files.writeString(gantt, SimulationChart.render(expectedRun));
             out.println("Drawn: " + gantt);
         }
         out.flush();
     }
 
-    private Fleet fleet() throws IOException {
+    private Fleet readFleet() throws IOException {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-        String ending = name.substring(name.lastIndexOf('.') + 1);
-        ImportFormat format = ImportFormat.fromQuery(ending.equals("yml") ? "yaml" : ending);
-        return new InventoryReader(LARGEST).readFleet(content(file), format, Fleet.DEFAULT_NAME);
+        String extension = name.substring(name.lastIndexOf('.') + 1);
+        ImportFormat format = ImportFormat.fromQuery(extension.equals("yml") ? "yaml" : extension);
+        return new InventoryReader(MAX_INVENTORY_SIZE).readFleet(readFile(file), format, Fleet.DEFAULT_NAME);
     }
 
-    private Program program(Fleet fleet) throws IOException {
-        Program asked = program == null
-                ? ProgramProposer.propose(subjects(fleet, DurationModel.DEFAULT))
-                : ProgramSerializer.parse(new String(content(program), java.nio.charset.StandardCharsets.UTF_8));
+    private Program loadProgram(Fleet fleet) throws IOException {
+        Program effectiveProgram = program == null
+                ? ProgramProposer.propose(toSubjects(fleet, DurationModel.DEFAULT))
+                : ProgramSerializer.parse(new String(readFile(program), java.nio.charset.StandardCharsets.UTF_8));
         for (String change : changes) {
-            asked = ProgramPatcher.applyChange(asked, change);
+            effectiveProgram = ProgramPatcher.applyChange(effectiveProgram, change);
         }
-        return asked;
+        return effectiveProgram;
     }
 
-    private Program proposal(Fleet fleet) throws IOException {
-        Program asked = program(fleet);
-        return program == null ? asked : ClusterOrderOptimizer.optimize(asked, subjects(fleet, asked.durationModelOrDefault()), begin());
+    private Program proposeProgram(Fleet fleet) throws IOException {
+        Program effectiveProgram = loadProgram(fleet);
+        return program == null ? effectiveProgram : ClusterOrderOptimizer.optimize(effectiveProgram, toSubjects(fleet, effectiveProgram.durationModelOrDefault()), startTime());
     }
 
-    private Instant begin() {
+    private Instant startTime() {
         return from == null
                 ? Clock.systemUTC().instant().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(1))
                 : from.atStartOfDay(ZoneOffset.UTC).toInstant();
     }
 
-    private static byte[] content(Path path) throws IOException {
+    private static byte[] readFile(Path path) throws IOException {
         if (!Files.isReadable(path)) {
             throw new IllegalStateException("There is no readable file " + path);
         }
         return Files.readAllBytes(path);
     }
 
-    private Scenario scenario(Program of, Fleet fleet) {
-        ProgramRoster roster = ProgramRoster.of(of, subjects(fleet, of.durationModelOrDefault()));
+    private Scenario createScenario(Program simulatedProgram, Fleet fleet) {
+        ProgramRoster roster = ProgramRoster.of(simulatedProgram, toSubjects(fleet, simulatedProgram.durationModelOrDefault()));
         if (!roster.findDependencyCycle().isEmpty()) {
             throw new IllegalStateException("These clusters would wait for each other forever: " + roster.findDependencyCycle());
         }
-        return Scenario.fromStart(roster, begin(), RandomnessModel.DEFAULT);
+        return Scenario.fromStart(roster, startTime(), RandomnessModel.DEFAULT);
     }
 
-    private static List<SchedulingSubject> subjects(Fleet fleet, DurationModel pace) {
+    private static List<SchedulingSubject> toSubjects(Fleet fleet, DurationModel durationModel) {
         return fleet.clusters().stream()
-                .map(cluster -> SchedulingSubject.of(cluster, pace))
+                .map(cluster -> SchedulingSubject.of(cluster, durationModel))
                 .toList();
     }
 }

@@ -6,14 +6,14 @@ import io.convoy.api.status.NodeStatusBody;
 import io.convoy.audit.Unreadable;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Pages;
+import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.HookWords;
+import io.convoy.cli.output.HookStatusFormatter;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Watching;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.WatchOption;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import java.util.List;
 import java.util.Optional;
@@ -33,69 +33,69 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class StatusCommand implements Callable<Integer> {
 
-    private static final String WHY_NOT = "why not";
+    private static final String REASON_COLUMN_TITLE = "why not";
 
-    static final List<Column> NODES = List.of(
-            Column.at("node", "/name"),
-            Column.at("address", "/address"),
-            Column.at("datacenter", "/datacenter"),
-            Column.at("rack", "/rack"),
-            Column.at("lifecycle", "/lifecycle"),
-            Column.by(
+    static final List<Column> NODE_COLUMNS = List.of(
+            Column.fromPointer("node", "/name"),
+            Column.fromPointer("address", "/address"),
+            Column.fromPointer("datacenter", "/datacenter"),
+            Column.fromPointer("rack", "/rack"),
+            Column.fromPointer("lifecycle", "/lifecycle"),
+            Column.computed(
                     "operation",
-                    node -> operation(Answers.read(node, NodeStatusBody.class).operation())),
-            Column.by("available", node -> node.path("fullyAvailable").asBoolean() ? "yes" : "no"),
-            Column.at(WHY_NOT, "/reason"),
-            Column.at("since", "/since").onlyWide());
+                    node -> describeOperation(Answers.read(node, NodeStatusBody.class).operation())),
+            Column.computed("available", node -> node.path("fullyAvailable").asBoolean() ? "yes" : "no"),
+            Column.fromPointer(REASON_COLUMN_TITLE, "/reason"),
+            Column.fromPointer("since", "/since").wideOnly());
 
     @Parameters(paramLabel = "CLUSTER", arity = "0..1", defaultValue = "")
     String cluster;
 
     @Mixin
-    Watching watching;
+    WatchOption watchOption;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        ConvoyClient convoy = session.convoy();
+        ConvoyClient client = session.client();
         if (cluster.isEmpty()) {
-            fleet(convoy);
+            showFleet(client);
         } else {
-            cluster(convoy);
+            showCluster(client);
         }
         return 0;
     }
 
-    private void fleet(ConvoyClient convoy) {
-        if (session.isForPeople()) {
-            session.say(
-                    setAside(convoy.getItems("/unreadable", Unreadable.class)).toList());
-            session.say(
-                    HookWords.ofSubscribers(Answers.readAll(Pages.all(convoy, "/subscribers"), SubscriberReport.class))
+    private void showFleet(ConvoyClient client) {
+        if (session.isHumanReadable()) {
+            session.printMessages(
+                    describeUnreadableRows(client.getItems("/unreadable", Unreadable.class)).toList());
+            session.printMessages(
+                    HookStatusFormatter.describeFailingSubscribers(Answers.readAll(PagedListReader.fetchAll(client, "/subscribers"), SubscriberReport.class))
                             .toList());
         }
-        watching.list(session, () -> Pages.all(convoy, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());
+        watchOption.printList(session, () -> PagedListReader.fetchAll(client, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());
     }
 
-    private void cluster(ConvoyClient convoy) {
-        ClusterStatusBody status = convoy.get("/clusters/" + UrlText.of(cluster) + "/status", ClusterStatusBody.class);
-        if (session.isForPeople()) {
-            session.say(ClusterOverview.of(convoy, cluster));
-            session.say(HookWords.ofCluster(convoy, cluster).toList());
-            session.say(List.of(schemaChanges(status)));
+    private void showCluster(ConvoyClient client) {
+        ClusterStatusBody status = client.get("/clusters/" + UrlText.encode(cluster) + "/status", ClusterStatusBody.class);
+        if (session.isHumanReadable()) {
+            session.printMessages(ClusterOverview.fetchLines(client, cluster));
+            session.printMessages(HookStatusFormatter.describePendingWebhook(client, cluster).toList());
+            session.printMessages(List.of(describeSchemaChanges(status)));
         }
-        Optional<String> shared = sharedReason(status.nodes());
-        shared.ifPresent(reason -> session.say(List.of("No node is available: " + reason)));
-        session.say(List.of(""));
-        watching.list(
+        Optional<String> sharedReason = findSharedReason(status.nodes());
+        sharedReason.ifPresent(reason -> session.printMessages(List.of("No node is available: " + reason)));
+        session.printMessages(List.of(""));
+        watchOption.printList(
                 session,
-                () -> convoy.get("/clusters/" + UrlText.of(cluster) + "/status").path("nodes"),
-                shared.isEmpty()
-                        ? NODES
-                        : NODES.stream()
-                                .filter(column -> !column.title().equals(WHY_NOT))
+                () -> client.get("/clusters/" + UrlText.encode(cluster) + "/status").path("nodes"),
+                sharedReason.isEmpty()
+                        ? NODE_COLUMNS
+                        : NODE_COLUMNS.stream()
+                                .filter(column -> !column.title().equals(REASON_COLUMN_TITLE))
                                 .toList());
     }
 
@@ -103,28 +103,28 @@ final class StatusCommand implements Callable<Integer> {
      * Returns the reason why the nodes are unavailable if it is the same for all, so that it need not be repeated on
      * each line.
      */
-    private static Optional<String> sharedReason(List<NodeStatusBody> nodes) {
+    private static Optional<String> findSharedReason(List<NodeStatusBody> nodes) {
         Set<String> reasons = nodes.stream().map(NodeStatusBody::reason).collect(Collectors.toSet());
         return reasons.size() == 1
                 ? reasons.stream().filter(reason -> !reason.isEmpty()).findFirst()
                 : Optional.empty();
     }
 
-    private static Stream<String> setAside(List<Unreadable> unreadable) {
+    private static Stream<String> describeUnreadableRows(List<Unreadable> unreadable) {
         return unreadable.stream()
-                .map(one -> String.format(
+                .map(row -> String.format(
                         "Convoy cannot read this and ignores it; everything else continues: %s %s: %s",
-                        one.kind(), one.name(), one.reason()));
+                        row.kind(), row.name(), row.reason()));
     }
 
-    private static String schemaChanges(ClusterStatusBody status) {
+    private static String describeSchemaChanges(ClusterStatusBody status) {
         ClusterStatusBody.SchemaChanges changes = status.schemaChanges();
         return String.format(
                 "Schema changes: %s (as of %s)",
                 changes.allowed() ? "allowed" : "not allowed: " + changes.reason(), status.asOf());
     }
 
-    private static String operation(NodeStatusBody.@Nullable Operation operation) {
+    private static String describeOperation(NodeStatusBody.@Nullable Operation operation) {
         if (operation == null) {
             return "";
         }

@@ -3,10 +3,10 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.identity.TokenBody;
 import io.convoy.cli.client.Answers;
-import io.convoy.cli.client.Pages;
+import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Watching;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.WatchOption;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -24,12 +24,12 @@ import picocli.CommandLine.Parameters;
 final class TokenCommand {
 
     static final List<Column> COLUMNS = List.of(
-            Column.at("id", "/id"),
-            Column.at("name", "/name"),
-            Column.by("roles", TokenCommand::roles),
-            Column.at("expires", "/expiresAt"),
-            Column.at("last used", "/lastUsedAt"),
-            Column.at("created by", "/createdBy"));
+            Column.fromPointer("id", "/id"),
+            Column.fromPointer("name", "/name"),
+            Column.computed("roles", TokenCommand::formatRoles),
+            Column.fromPointer("expires", "/expiresAt"),
+            Column.fromPointer("last used", "/lastUsedAt"),
+            Column.fromPointer("created by", "/createdBy"));
 
     @Command(
             name = "create",
@@ -39,7 +39,7 @@ final class TokenCommand {
                 "whole fleet or followed by @tenant:NAME, @environment:NAME or @wave:NAME."
             },
             mixinStandardHelpOptions = true)
-    int create(
+    int createToken(
             @Parameters(paramLabel = "NAME", description = "The person or program that gets it.") String name,
             @Option(names = "--role", paramLabel = "ROLE", required = true, description = "May be repeated.")
                     List<String> roles,
@@ -49,15 +49,15 @@ final class TokenCommand {
                             description = "The last day on which it is valid, such" + " as 2027-06-30 (UTC).")
                     @Nullable
                     LocalDate lastDay,
-            @Mixin Session session) {
-        Map<String, Object> order = new LinkedHashMap<>(Map.of("name", name, "roles", roles));
+            @Mixin CommandSession session) {
+        Map<String, Object> request = new LinkedHashMap<>(Map.of("name", name, "roles", roles));
         if (lastDay != null) {
-            order.put("expiresAt", end(lastDay));
+            request.put("expiresAt", expiryAfter(lastDay));
         }
-        return print(session, session.convoy().post("/tokens", order));
+        return printToken(session, session.client().post("/tokens", request));
     }
 
-    static String end(LocalDate lastDay) {
+    static String expiryAfter(LocalDate lastDay) {
         return lastDay.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toString();
     }
 
@@ -65,8 +65,8 @@ final class TokenCommand {
             name = "list",
             description = "List who has tokens, their roles, and when they were last used.",
             mixinStandardHelpOptions = true)
-    int list(@Mixin Watching watching, @Mixin Session session) {
-        watching.list(session, () -> Pages.all(session.convoy(), "/tokens"), COLUMNS);
+    int listTokens(@Mixin WatchOption watchOption, @Mixin CommandSession session) {
+        watchOption.printList(session, () -> PagedListReader.fetchAll(session.client(), "/tokens"), COLUMNS);
         return 0;
     }
 
@@ -74,31 +74,31 @@ final class TokenCommand {
             name = "rotate",
             description = "Replace a token and print the new one; the old one stops working immediately.",
             mixinStandardHelpOptions = true)
-    int rotate(@Parameters(paramLabel = "ID") String id, @Mixin Session session) {
-        return print(session, session.convoy().post("/tokens/" + id + "/rotate", Map.of()));
+    int rotateToken(@Parameters(paramLabel = "ID") String id, @Mixin CommandSession session) {
+        return printToken(session, session.client().post("/tokens/" + id + "/rotate", Map.of()));
     }
 
     @Command(
             name = "revoke",
             description = "Revoke a token: it stops working immediately.",
             mixinStandardHelpOptions = true)
-    int revoke(@Parameters(paramLabel = "ID") String id, @Mixin Session session) {
-        session.convoy().delete("/tokens/" + id);
-        session.did(id, "revoked", "Revoked: " + id + " no longer works");
+    int revokeToken(@Parameters(paramLabel = "ID") String id, @Mixin CommandSession session) {
+        session.client().delete("/tokens/" + id);
+        session.printActionResult(id, "revoked", "Revoked: " + id + " no longer works");
         return 0;
     }
 
     /** Prints only the token, so that it can be captured with {@code CONVOY_TOKEN=$(…)}. */
-    private static int print(Session session, JsonNode made) {
-        session.show(
-                made,
+    private static int printToken(CommandSession session, JsonNode createdToken) {
+        session.printResult(
+                createdToken,
                 COLUMNS,
                 List.of(Objects.requireNonNull(
-                        Answers.read(made, TokenBody.class).token())));
+                        Answers.read(createdToken, TokenBody.class).token())));
         return 0;
     }
 
-    private static String roles(JsonNode token) {
+    private static String formatRoles(JsonNode token) {
         return String.join(" ", Answers.read(token, TokenBody.class).roles());
     }
 }

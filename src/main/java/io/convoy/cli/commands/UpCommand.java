@@ -3,7 +3,7 @@ package io.convoy.cli.commands;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.cli.server.HomeLock;
 import io.convoy.cli.server.ListeningPort;
-import io.convoy.cli.server.OwnPostgres;
+import io.convoy.cli.server.BundledPostgres;
 import io.convoy.cli.server.StartFailure;
 import io.quarkus.runtime.Quarkus;
 import java.io.PrintWriter;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         })
 final class UpCommand implements Callable<Integer> {
 
-    private static final Duration LONGEST_SIGN_OFF = Duration.ofSeconds(30);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
     private static final String JDBC_URL = "quarkus.datasource.jdbc.url";
 
     @Spec
@@ -45,57 +45,57 @@ final class UpCommand implements Callable<Integer> {
         Optional.ofNullable(environment.get("CONVOY_PORT"))
                 .ifPresent(port -> System.setProperty("quarkus.http.port", port));
         System.setProperty("convoy.home", home.directory().toString());
-        ListeningPort.of(environment).checkFree();
+        ListeningPort.of(environment).requireFree();
         if (environment.containsKey("QUARKUS_DATASOURCE_JDBC_URL") || System.getProperty(JDBC_URL) != null) {
-            return serve(new CountDownLatch(1));
+            return runServer(new CountDownLatch(1));
         }
-        return serveWithOwnPostgres(home);
+        return runServerWithBundledPostgres(home);
     }
 
     /**
      * Starts PostgreSQL and runs the server. PostgreSQL stops last, after Quarkus and its Quartz scheduler have shut
      * down.
      */
-    private int serveWithOwnPostgres(ConvoyHome home) {
-        HomeLock lock = HomeLock.take(home);
-        OwnPostgres postgres = OwnPostgres.start(home);
-        CountDownLatch signedOff = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAfter(signedOff, postgres, lock), "postgresql-stop"));
+    private int runServerWithBundledPostgres(ConvoyHome home) {
+        HomeLock lock = HomeLock.acquire(home);
+        BundledPostgres postgres = BundledPostgres.start(home);
+        CountDownLatch serverStopped = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopPostgresAfterServer(serverStopped, postgres, lock), "postgresql-stop"));
         System.setProperty(JDBC_URL, postgres.jdbcUrl());
-        System.setProperty("quarkus.datasource.username", postgres.convoy().user());
-        System.setProperty("quarkus.datasource.password", postgres.convoy().password());
-        return serve(signedOff);
+        System.setProperty("quarkus.datasource.username", postgres.convoyLogin().user());
+        System.setProperty("quarkus.datasource.password", postgres.convoyLogin().password());
+        return runServer(serverStopped);
     }
 
     /**
      * Runs the server and returns its exit code when it has stopped for any reason. The default handler of Quarkus
      * would call {@code System.exit} instead.
      */
-    private int serve(CountDownLatch signedOff) {
+    private int runServer(CountDownLatch serverStopped) {
         AtomicInteger exitCode = new AtomicInteger();
         try {
             Quarkus.run(null, (code, failure) -> {
                 exitCode.set(code);
-                Optional.ofNullable(failure).ifPresent(this::explain);
+                Optional.ofNullable(failure).ifPresent(this::reportStartFailure);
             });
         } finally {
-            signedOff.countDown();
+            serverStopped.countDown();
         }
         return exitCode.get();
     }
 
-    private void explain(Throwable failure) {
+    private void reportStartFailure(Throwable failure) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(StartFailure.words(failure));
+        err.println(StartFailure.describe(failure));
         if (!StartFailure.isExplained(failure)) {
             failure.printStackTrace(err);
         }
         err.flush();
     }
 
-    private static void stopAfter(CountDownLatch signedOff, OwnPostgres postgres, HomeLock lock) {
+    private static void stopPostgresAfterServer(CountDownLatch serverStopped, BundledPostgres postgres, HomeLock lock) {
         try {
-            signedOff.await(LONGEST_SIGN_OFF.toSeconds(), TimeUnit.SECONDS);
+            serverStopped.await(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

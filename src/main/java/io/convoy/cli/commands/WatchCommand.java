@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import io.convoy.cli.output.RunFollower;
 import io.convoy.cli.output.RunView;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,11 +19,11 @@ final class WatchCommand implements Callable<Integer> {
     String cluster;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        String id = RunView.find(session.convoy(), cluster).summary().id();
+        String id = RunView.find(session.client(), cluster).summary().id();
         return RunFollower.follow(session, id).equals("SUCCEEDED") ? 0 : 1;
     }
 }

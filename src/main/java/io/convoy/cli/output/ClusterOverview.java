@@ -19,26 +19,26 @@ import java.util.stream.Stream;
 /** Summarises a cluster in a few lines: its owner, wave, plan, run, window and holds, and what it is waiting for. */
 public final class ClusterOverview {
 
-    private final ConvoyClient convoy;
+    private final ConvoyClient client;
     private final String cluster;
     private final List<String> lines = new ArrayList<>();
 
-    private ClusterOverview(ConvoyClient convoy, String cluster) {
-        this.convoy = convoy;
+    private ClusterOverview(ConvoyClient client, String cluster) {
+        this.client = client;
         this.cluster = cluster;
     }
 
-    public static List<String> of(ConvoyClient convoy, String cluster) {
-        ClusterOverview overview = new ClusterOverview(convoy, cluster);
-        overview.read();
+    public static List<String> fetchLines(ConvoyClient client, String cluster) {
+        ClusterOverview overview = new ClusterOverview(client, cluster);
+        overview.collectLines();
         return overview.lines;
     }
 
-    private void read() {
-        String path = "/clusters/" + UrlText.of(cluster);
-        ClusterSummary summary = convoy.get(path, ClusterBody.class).summary();
-        Explanation explanation = convoy.get(path + "/explain", Explanation.class);
-        Standing restrictions = convoy.get(path + "/standing", Standing.class);
+    private void collectLines() {
+        String path = "/clusters/" + UrlText.encode(cluster);
+        ClusterSummary summary = client.get(path, ClusterBody.class).summary();
+        Explanation explanation = client.get(path + "/explain", Explanation.class);
+        Standing restrictions = client.get(path + "/standing", Standing.class);
         addLine("Cluster", describeCluster(summary));
         addLine(
                 "Wave",
@@ -46,22 +46,22 @@ public final class ClusterOverview {
                         summary.wave(), "none: add it to a wave of the program, ./convoy program FILE"));
         addLine(
                 "Plan",
-                convoy.getItems(path + "/plans?limit=1", PlanSummary.class).stream()
+                client.getItems(path + "/plans?limit=1", PlanSummary.class).stream()
                         .findFirst()
                         .map(this::describePlan)
                         .orElse("none: create one with ./convoy plan " + cluster));
         addLine(
                 "Run",
-                RunView.findLatest(convoy, cluster)
-                        .map(run -> run.state() + " since " + Times.minute(run.changedAt()) + ", " + run.id())
+                RunView.findLatest(client, cluster)
+                        .map(run -> run.state() + " since " + TimestampFormatter.formatToMinute(run.changedAt()) + ", " + run.id())
                         .orElse("none yet"));
         addLine("Window", describeWindow(restrictions.window()));
         restrictions
                 .holds()
                 .forEach(hold -> addLine(
                         "Hold",
-                        hold.scope() + " by " + hold.setBy() + " " + Times.describeEnd(hold) + ": " + hold.reason()));
-        lines.addAll(ExplanationWords.of(explanation));
+                        hold.scope() + " by " + hold.setBy() + " " + TimestampFormatter.describeEnd(hold) + ": " + hold.reason()));
+        lines.addAll(ExplanationFormatter.formatLines(explanation));
     }
 
     private void addLine(String name, String text) {
@@ -85,7 +85,7 @@ public final class ClusterOverview {
 
     private String describePlan(PlanSummary plan) {
         String revision = "revision " + plan.revision() + ", " + plan.steps() + " steps, ";
-        if (convoy.get("/clusters/" + UrlText.of(cluster) + "/plans/" + plan.revision(), PlanBody.class)
+        if (client.get("/clusters/" + UrlText.encode(cluster) + "/plans/" + plan.revision(), PlanBody.class)
                         .approval()
                 != null) {
             return revision + "approved";
@@ -97,9 +97,9 @@ public final class ClusterOverview {
     }
 
     private static String describeWindow(WorkWindow window) {
-        Optional<String> change = window.changes().map(Times::minute);
+        Optional<String> nextChange = window.changes().map(TimestampFormatter::formatToMinute);
         return window.open()
-                ? change.map(time -> "open until " + time).orElse("always open")
-                : change.map(time -> "closed, opens " + time).orElse("closed, and no opening is planned");
+                ? nextChange.map(time -> "open until " + time).orElse("always open")
+                : nextChange.map(time -> "closed, opens " + time).orElse("closed, and no opening is planned");
     }
 }

@@ -9,22 +9,22 @@ import java.util.function.Function;
  * @param extractor computes a cell's text from an item
  * @param wide whether the column is shown only with {@code -o wide} and {@code -o csv}
  */
-public record Column(String title, Function<JsonNode, String> value, boolean wide) {
+public record Column(String title, Function<JsonNode, String> extractor, boolean wide) {
 
     /** Creates a column that shows the text at a JSON pointer. */
-    public static Column at(String title, String pointer) {
+    public static Column fromPointer(String title, String pointer) {
         return new Column(title, item -> item.at(pointer).asText(""), false);
     }
 
-    public static Column by(String title, Function<JsonNode, String> value) {
-        return new Column(title, value, false);
+    public static Column computed(String title, Function<JsonNode, String> extractor) {
+        return new Column(title, extractor, false);
     }
 
-    public Column onlyWide() {
-        return new Column(title, value, true);
+    public Column wideOnly() {
+        return new Column(title, extractor, true);
     }
 
-    String of(JsonNode item) {
-        return value.apply(item);
+    String valueOf(JsonNode item) {
+        return extractor.apply(item);
     }
 }

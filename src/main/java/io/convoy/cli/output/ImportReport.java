@@ -12,10 +12,10 @@ import java.util.Map;
 /** Prints what an import changed, or would change, as a diff with one line for each cluster and each changed fact. */
 public final class ImportReport {
 
-    private static final int MOST_LISTED = 100;
+    private static final int MAX_LISTED = 100;
 
-    private static final List<Column> CHANGES =
-            List.of(Column.at("cluster", "/cluster"), Column.at("change", "/change"));
+    private static final List<Column> CHANGE_COLUMNS =
+            List.of(Column.fromPointer("cluster", "/cluster"), Column.fromPointer("change", "/change"));
 
     private final PrintWriter out;
 
@@ -27,12 +27,12 @@ public final class ImportReport {
      * Prints the result in the session's format: a diff for users, the whole result for JSON and YAML, and otherwise
      * one row for each affected cluster.
      */
-    public static void show(Session session, JsonNode answer) {
+    public static void show(CommandSession session, JsonNode answer) {
         ImportBody result = Answers.read(answer, ImportBody.class);
-        if (session.isForPeople()) {
+        if (session.isHumanReadable()) {
             new ImportReport(session.out()).printReport(result);
         } else {
-            session.list(session.isForTrees() ? answer : listChanges(result), CHANGES);
+            session.printList(session.isJsonOrYaml() ? answer : listChanges(result), CHANGE_COLUMNS);
         }
     }
 
@@ -68,38 +68,38 @@ public final class ImportReport {
 
     private void printClusters(String sign, List<String> names, Map<String, String> facts) {
         names.stream()
-                .limit(MOST_LISTED)
+                .limit(MAX_LISTED)
                 .forEach(name -> out.printf("%s %s  %s%n", sign, name, facts.getOrDefault(name, "")));
         printOmitted(names.size());
     }
 
     private void printChanges(List<ImportBody.Changed> clusters) {
-        clusters.stream().limit(MOST_LISTED).forEach(cluster -> {
+        clusters.stream().limit(MAX_LISTED).forEach(cluster -> {
             out.println("~ " + cluster.name());
             cluster.facts()
                     .forEach(fact -> out.printf(
                             "    %s: %s%n",
-                            fact.fact(), PlanDifferenceWords.describeChange(fact.before(), fact.after())));
+                            fact.fact(), PlanDifferenceFormatter.describeChange(fact.before(), fact.after())));
         });
         printOmitted(clusters.size());
     }
 
     private void printOmitted(int total) {
-        if (total > MOST_LISTED) {
-            out.println("  … and " + (total - MOST_LISTED) + " more");
+        if (total > MAX_LISTED) {
+            out.println("  … and " + (total - MAX_LISTED) + " more");
         }
     }
 
     private void printTotals(ImportBody result) {
-        String verb = result.dryRun() ? "would be " : "";
+        String conditional = result.dryRun() ? "would be " : "";
         out.printf(
                 "%d clusters %sadded, %d %schanged, %d %sremoved, %d unchanged%n",
                 result.added().size(),
-                verb,
+                conditional,
                 result.changed().size(),
-                verb,
+                conditional,
                 result.removed().size(),
-                verb,
+                conditional,
                 result.unchanged());
     }
 }

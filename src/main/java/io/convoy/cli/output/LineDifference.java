@@ -10,33 +10,33 @@ import java.util.List;
  */
 public final class LineDifference {
 
-    private static final int AROUND = 3;
+    private static final int CONTEXT_LINES = 3;
 
     private LineDifference() {}
 
     /** Returns the diff, which is empty if the texts are equal. Omitted runs of equal lines are shown as {@code …}. */
-    public static List<String> of(List<String> before, List<String> after) {
+    public static List<String> diff(List<String> before, List<String> after) {
         List<String> merged = LineChange.between(before, after, Integer.MAX_VALUE).stream()
                 .map(LineDifference::format)
                 .toList();
-        List<String> shown = new ArrayList<>();
-        boolean left = false;
+        List<String> output = new ArrayList<>();
+        boolean skipped = false;
         for (int i = 0; i < merged.size(); i++) {
             if (isNearChange(merged, i)) {
-                if (left && !shown.isEmpty()) {
-                    shown.add("…");
+                if (skipped && !output.isEmpty()) {
+                    output.add("…");
                 }
-                shown.add(merged.get(i));
-                left = false;
+                output.add(merged.get(i));
+                skipped = false;
             } else {
-                left = true;
+                skipped = true;
             }
         }
-        return shown;
+        return output;
     }
 
-    private static boolean isNearChange(List<String> merged, int place) {
-        return merged.subList(Math.max(0, place - AROUND), Math.min(merged.size(), place + AROUND + 1)).stream()
+    private static boolean isNearChange(List<String> merged, int index) {
+        return merged.subList(Math.max(0, index - CONTEXT_LINES), Math.min(merged.size(), index + CONTEXT_LINES + 1)).stream()
                 .anyMatch(line -> !line.startsWith(" "));
     }
 

@@ -9,86 +9,86 @@ import java.util.stream.StreamSupport;
 final class ListColumns {
 
     static final List<Column> CLUSTERS = List.of(
-            Column.at("cluster", "/name"),
-            Column.at("kind", "/kind"),
-            Column.at("nodes", "/nodes"),
-            Column.at("state", "/state"),
-            Column.at("wave", "/wave"),
-            Column.at("version", "/version").onlyWide(),
-            Column.by("regions", cluster -> words(cluster.path("regions"))).onlyWide(),
-            Column.at("environment", "/environment").onlyWide(),
-            Column.at("tier", "/tier").onlyWide(),
-            Column.at("owner", "/owner/team").onlyWide(),
-            Column.by("labels", cluster -> labels(cluster.path("labels"))).onlyWide());
+            Column.fromPointer("cluster", "/name"),
+            Column.fromPointer("kind", "/kind"),
+            Column.fromPointer("nodes", "/nodes"),
+            Column.fromPointer("state", "/state"),
+            Column.fromPointer("wave", "/wave"),
+            Column.fromPointer("version", "/version").wideOnly(),
+            Column.computed("regions", cluster -> joinTexts(cluster.path("regions"))).wideOnly(),
+            Column.fromPointer("environment", "/environment").wideOnly(),
+            Column.fromPointer("tier", "/tier").wideOnly(),
+            Column.fromPointer("owner", "/owner/team").wideOnly(),
+            Column.computed("labels", cluster -> formatLabels(cluster.path("labels"))).wideOnly());
 
     static final List<Column> RUNS = List.of(
-            Column.at("run", "/id"),
-            Column.at("cluster", "/cluster"),
-            Column.at("state", "/state"),
-            Column.by("changed", run -> Times.minute(run.path("changedAt"))),
-            Column.at("reason", "/reason"),
-            Column.at("wave", "/wave").onlyWide(),
-            Column.at("plan", "/planRevision").onlyWide(),
-            Column.at("started by", "/startedBy").onlyWide());
+            Column.fromPointer("run", "/id"),
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("state", "/state"),
+            Column.computed("changed", run -> TimestampFormatter.formatToMinute(run.path("changedAt"))),
+            Column.fromPointer("reason", "/reason"),
+            Column.fromPointer("wave", "/wave").wideOnly(),
+            Column.fromPointer("plan", "/planRevision").wideOnly(),
+            Column.fromPointer("started by", "/startedBy").wideOnly());
 
     static final List<Column> WAVES = List.of(
-            Column.at("wave", "/name"),
-            Column.at("state", "/state"),
-            Column.at("clusters", "/counts/clusters"),
-            Column.at("moved", "/counts/succeeded"),
-            Column.at("moving", "/counts/moving"),
-            Column.by("attention", wave -> some(wave.at("/counts/needAttention"))),
-            Column.by("expected end", wave -> Times.minute(wave.path("expectedEnd"))),
-            Column.at("missing", "/missing"),
-            Column.at("rolled back", "/counts/rolledBack").onlyWide(),
-            Column.at("skipped", "/counts/skipped").onlyWide());
+            Column.fromPointer("wave", "/name"),
+            Column.fromPointer("state", "/state"),
+            Column.fromPointer("clusters", "/counts/clusters"),
+            Column.fromPointer("moved", "/counts/succeeded"),
+            Column.fromPointer("moving", "/counts/moving"),
+            Column.computed("attention", wave -> blankIfZero(wave.at("/counts/needAttention"))),
+            Column.computed("expected end", wave -> TimestampFormatter.formatToMinute(wave.path("expectedEnd"))),
+            Column.fromPointer("missing", "/missing"),
+            Column.fromPointer("rolled back", "/counts/rolledBack").wideOnly(),
+            Column.fromPointer("skipped", "/counts/skipped").wideOnly());
 
     static final List<Column> HOLDS = List.of(
-            Column.at("scope", "/scope"),
-            Column.at("clusters", "/clusters"),
-            Column.by("until", hold -> hold.path("until").isTextual() ? Times.minute(hold.path("until")) : "released"),
-            Column.at("reason", "/reason"),
-            Column.at("set by", "/setBy"));
+            Column.fromPointer("scope", "/scope"),
+            Column.fromPointer("clusters", "/clusters"),
+            Column.computed("until", hold -> hold.path("until").isTextual() ? TimestampFormatter.formatToMinute(hold.path("until")) : "released"),
+            Column.fromPointer("reason", "/reason"),
+            Column.fromPointer("set by", "/setBy"));
 
     static final List<Column> LIMITS = List.of(
-            Column.at("limit", "/limit"),
-            Column.at("used", "/used"),
-            Column.at("most", "/most"),
-            Column.by("", limit -> limit.path("reached").asBoolean() ? "reached" : ""));
+            Column.fromPointer("limit", "/limit"),
+            Column.fromPointer("used", "/used"),
+            Column.fromPointer("most", "/most"),
+            Column.computed("", limit -> limit.path("reached").asBoolean() ? "reached" : ""));
 
     static final List<Column> CALENDARS = List.of(
-            Column.at("calendar", "/name"),
-            Column.at("as", "/as"),
-            Column.at("select", "/select"),
-            Column.at("events", "/events"),
-            Column.by("from", calendar -> Times.minute(calendar.path("from"))),
-            Column.by("until", calendar -> Times.minute(calendar.path("until"))));
+            Column.fromPointer("calendar", "/name"),
+            Column.fromPointer("as", "/as"),
+            Column.fromPointer("select", "/select"),
+            Column.fromPointer("events", "/events"),
+            Column.computed("from", calendar -> TimestampFormatter.formatToMinute(calendar.path("from"))),
+            Column.computed("until", calendar -> TimestampFormatter.formatToMinute(calendar.path("until"))));
 
     static final List<Column> VERSIONS = List.of(
-            Column.at("version", "/version"),
-            Column.by("written", version -> Times.minute(version.path("at"))),
-            Column.at("by", "/by"));
+            Column.fromPointer("version", "/version"),
+            Column.computed("written", version -> TimestampFormatter.formatToMinute(version.path("at"))),
+            Column.fromPointer("by", "/by"));
 
     static final List<Column> SUBSCRIBERS = List.of(
-            Column.at("receiver", "/receiver"),
-            Column.at("waiting", "/backlog"),
-            Column.at("attempts", "/attempts"),
-            Column.at("reason", "/reason"));
+            Column.fromPointer("receiver", "/receiver"),
+            Column.fromPointer("waiting", "/backlog"),
+            Column.fromPointer("attempts", "/attempts"),
+            Column.fromPointer("reason", "/reason"));
 
     private ListColumns() {}
 
     /** Returns an empty cell for zero, so that other counts stand out. */
-    private static String some(JsonNode number) {
+    private static String blankIfZero(JsonNode number) {
         return number.asLong() == 0 ? "" : number.asText();
     }
 
-    private static String words(JsonNode texts) {
+    private static String joinTexts(JsonNode texts) {
         return StreamSupport.stream(texts.spliterator(), false)
                 .map(JsonNode::asText)
                 .collect(Collectors.joining(", "));
     }
 
-    private static String labels(JsonNode labels) {
+    private static String formatLabels(JsonNode labels) {
         return labels.properties().stream()
                 .map(label -> label.getKey() + "=" + label.getValue().asText())
                 .collect(Collectors.joining(", "));

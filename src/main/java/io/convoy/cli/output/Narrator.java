@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 /** Prints progress messages, and repeats the current status whenever nothing has been printed for a few seconds. */
 public final class Narrator implements AutoCloseable {
 
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(8);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(8);
 
     private final PrintWriter out;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Narrator::daemon);
-    private volatile long lastWord = System.nanoTime();
-    private volatile Supplier<String> present = () -> "Starting";
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(Narrator::newDaemonThread);
+    private volatile long lastOutputNanos = System.nanoTime();
+    private volatile Supplier<String> idleStatus = () -> "Starting";
 
     public Narrator(Writer out) {
-        this.out = new PrintWriter(new Listened(out));
-        var unused = clock.scheduleWithFixedDelay(this::breakSilence, 1, 1, TimeUnit.SECONDS);
+        this.out = new PrintWriter(new ActivityTrackingWriter(out));
+        var unused = scheduler.scheduleWithFixedDelay(this::printStatusIfIdle, 1, 1, TimeUnit.SECONDS);
     }
 
-    private static Thread daemon(Runnable task) {
+    private static Thread newDaemonThread(Runnable task) {
         Thread thread = new Thread(task, "narrator");
         thread.setDaemon(true);
         return thread;
@@ -36,7 +36,7 @@ public final class Narrator implements AutoCloseable {
         return out;
     }
 
-    public void say(@Nullable String line) {
+    public void printLine(@Nullable String line) {
         synchronized (out) {
             out.println(line);
             out.flush();
@@ -44,53 +44,53 @@ public final class Narrator implements AutoCloseable {
     }
 
     /** Announces an activity and repeats it, with the elapsed time, for as long as it lasts. */
-    public void begin(String what) {
-        say(what + " …");
-        long since = System.nanoTime();
-        goesOn(() -> what + ", since " + DurationText.format(Duration.ofNanos(System.nanoTime() - since)));
+    public void beginActivity(String activity) {
+        printLine(activity + " …");
+        long startNanos = System.nanoTime();
+        setIdleStatus(() -> activity + ", since " + DurationText.format(Duration.ofNanos(System.nanoTime() - startNanos)));
     }
 
     /** Sets the status that is printed from now on when there is no other output. */
-    public void goesOn(Supplier<String> what) {
-        present = what;
+    public void setIdleStatus(Supplier<String> status) {
+        idleStatus = status;
     }
 
-    private void breakSilence() {
-        if (System.nanoTime() - lastWord > LONGEST_SILENCE.toNanos()) {
-            say("  … " + present.get());
+    private void printStatusIfIdle() {
+        if (System.nanoTime() - lastOutputNanos > MAX_SILENCE.toNanos()) {
+            printLine("  … " + idleStatus.get());
         }
     }
 
     @Override
     public void close() {
-        clock.shutdownNow();
+        scheduler.shutdownNow();
     }
 
     /** A writer that records the time of the last output. */
-    private final class Listened extends Writer {
+    private final class ActivityTrackingWriter extends Writer {
 
-        private final Writer to;
+        private final Writer delegate;
 
-        Listened(Writer to) {
-            this.to = to;
+        ActivityTrackingWriter(Writer delegate) {
+            this.delegate = delegate;
         }
 
         @Override
-        public void write(char[] text, int from, int length) throws java.io.IOException {
+        public void write(char[] text, int offset, int length) throws java.io.IOException {
             if (length > 0) {
-                lastWord = System.nanoTime();
+                lastOutputNanos = System.nanoTime();
             }
-            to.write(text, from, length);
+            delegate.write(text, offset, length);
         }
 
         @Override
         public void flush() throws java.io.IOException {
-            to.flush();
+            delegate.flush();
         }
 
         @Override
         public void close() throws java.io.IOException {
-            to.close();
+            delegate.close();
         }
     }
 }

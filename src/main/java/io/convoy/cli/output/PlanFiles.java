@@ -11,14 +11,14 @@ public final class PlanFiles {
 
     private PlanFiles() {}
 
-    public static List<Path> write(ConvoyClient convoy, String cluster, String fleet, Path directory)
+    public static List<Path> writeLatestPlan(ConvoyClient client, String cluster, String fleet, Path directory)
             throws IOException {
         Path folder = Files.createDirectories(directory.resolve(fleet));
-        String latest = "/clusters/" + cluster + "/plans/latest";
+        String latestPlanPath = "/clusters/" + cluster + "/plans/latest";
         Path yaml = folder.resolve(cluster + ".yaml");
         Path markdown = folder.resolve(cluster + ".md");
-        Files.writeString(yaml, convoy.getAs(latest, "application/yaml"));
-        Files.writeString(markdown, convoy.getAs(latest, "text/markdown"));
+        Files.writeString(yaml, client.getAs(latestPlanPath, "application/yaml"));
+        Files.writeString(markdown, client.getAs(latestPlanPath, "text/markdown"));
         return List.of(yaml, markdown);
     }
 }

@@ -18,50 +18,50 @@ import java.util.Set;
  */
 public final class ProgressBoard {
 
-    private static final int BAR = 24;
+    private static final int BAR_WIDTH = 24;
 
     private final PrintWriter out;
-    private final boolean redraws = Terminal.isInteractive();
-    private final Set<String> told = new HashSet<>();
-    private int drawn;
+    private final boolean interactive = Terminal.isInteractive();
+    private final Set<String> printedKeys = new HashSet<>();
+    private int drawnLineCount;
 
     public ProgressBoard(PrintWriter out) {
         this.out = out;
     }
 
     public void show(List<RunDetail> runs) {
-        erase();
+        eraseCurrentStep();
         for (RunDetail run : runs) {
             String prefix = runs.size() > 1 ? run.summary().cluster() + ": " : "";
             run.steps().forEach(step -> printIfEnded(run.summary().id(), prefix, step));
         }
-        runs.forEach(run -> RunView.findCurrentStep(run).ifPresent(step -> printRequest(run.summary(), step)));
-        if (redraws) {
+        runs.forEach(run -> RunView.findCurrentStep(run).ifPresent(step -> printOperatorRequest(run.summary(), step)));
+        if (interactive) {
             runs.forEach(run -> RunView.findCurrentStep(run)
-                    .ifPresent(step -> draw(step, run.summary().reason())));
+                    .ifPresent(step -> drawCurrentStep(step, run.summary().reason())));
         }
         out.flush();
     }
 
     public void finish() {
-        erase();
+        eraseCurrentStep();
         out.flush();
     }
 
     private void printIfEnded(String runId, String prefix, StepView step) {
         boolean hasEnded = step.status().equals("DONE") || step.status().equals("UNDONE");
-        if (hasEnded && told.add(runId + step.id() + step.status())) {
+        if (hasEnded && printedKeys.add(runId + step.id() + step.status())) {
             out.printf(
                     "  %s %-44s %6.1f s  %s%n",
                     step.status().equals("DONE") ? "✔" : "↩",
-                    clipped(prefix + step.title(), 44),
+                    truncate(prefix + step.title(), 44),
                     step.seconds(),
-                    clipped(step.evidence().stream().findFirst().orElse(""), Math.max(20, Terminal.width() - 60)));
+                    truncate(step.evidence().stream().findFirst().orElse(""), Math.max(20, Terminal.width() - 60)));
         }
     }
 
     /** Prints each instruction for the operator once and untruncated, even if the output is a pipe. */
-    private void printRequest(RunSummary run, StepView step) {
+    private void printOperatorRequest(RunSummary run, StepView step) {
         step.progress().ifPresent(progress -> progress.request().ifPresent(request -> {
             List<String> lines = new ArrayList<>(request.instructions());
             if (lines.isEmpty()) {
@@ -71,40 +71,40 @@ public final class ProgressBoard {
                 lines.add("Then confirm it: ./convoy answer " + run.cluster());
             }
             String key = run.id() + step.id() + step.status();
-            lines.stream().filter(line -> told.add(key + line)).forEach(line -> out.println("  ! " + line));
+            lines.stream().filter(line -> printedKeys.add(key + line)).forEach(line -> out.println("  ! " + line));
         }));
     }
 
-    private void draw(StepView step, String reason) {
+    private void drawCurrentStep(StepView step, String reason) {
         List<String> lines = new ArrayList<>();
         Progress progress = step.progress().orElseGet(() -> Progress.unmeasured(reason));
         lines.add(String.format(
-                "  ▶ %-44s %s  %s", clipped(step.title(), 44), bar(progress.fraction()), progress.detail()));
+                "  ▶ %-44s %s  %s", truncate(step.title(), 44), formatBar(progress.fraction()), progress.detail()));
         for (Progress.Part part : progress.parts()) {
             lines.add(
-                    String.format("      %-40s %s  %s", clipped(part.name(), 40), bar(part.fraction()), part.detail()));
+                    String.format("      %-40s %s  %s", truncate(part.name(), 40), formatBar(part.fraction()), part.detail()));
         }
-        lines.forEach(line -> out.println(clipped(line.replace('\n', ' '), Terminal.width() - 1)));
-        drawn += lines.size();
+        lines.forEach(line -> out.println(truncate(line.replace('\n', ' '), Terminal.width() - 1)));
+        drawnLineCount += lines.size();
     }
 
     /** Moves the cursor up and clears the lines that were drawn for the current step. */
-    private void erase() {
-        if (drawn > 0) {
-            out.print("\u001b[" + drawn + "A\u001b[J");
-            drawn = 0;
+    private void eraseCurrentStep() {
+        if (drawnLineCount > 0) {
+            out.print("\u001b[" + drawnLineCount + "A\u001b[J");
+            drawnLineCount = 0;
         }
     }
 
-    static String bar(OptionalDouble fraction) {
+    static String formatBar(OptionalDouble fraction) {
         if (fraction.isEmpty()) {
-            return " ".repeat(BAR + 5);
+            return " ".repeat(BAR_WIDTH + 5);
         }
-        int full = (int) Math.round(fraction.getAsDouble() * BAR);
-        return "█".repeat(full) + "░".repeat(BAR - full) + String.format("%4.0f%%", fraction.getAsDouble() * 100);
+        int filledWidth = (int) Math.round(fraction.getAsDouble() * BAR_WIDTH);
+        return "█".repeat(filledWidth) + "░".repeat(BAR_WIDTH - filledWidth) + String.format("%4.0f%%", fraction.getAsDouble() * 100);
     }
 
-    private static String clipped(String text, int width) {
+    private static String truncate(String text, int width) {
         return text.length() <= width ? text : text.substring(0, width - 1) + "…";
     }
 }

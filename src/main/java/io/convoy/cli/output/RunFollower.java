@@ -4,33 +4,33 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import java.time.Duration;
 import java.util.List;
 
 /** Displays a run's progress until the run ends, is paused or needs attention. */
 public final class RunFollower {
 
-    private static final Duration EVERY = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private RunFollower() {}
 
     /** Follows the run until it stops and returns its last state. Output for scripts shows only that state. */
-    public static String follow(Session session, String id) {
-        ConvoyClient convoy = session.convoy();
+    public static String follow(CommandSession session, String runId) {
+        ConvoyClient client = session.client();
         ProgressBoard board = new ProgressBoard(session.out());
         while (true) {
-            JsonNode answer = convoy.get("/runs/" + id);
+            JsonNode answer = client.get("/runs/" + runId);
             RunDetail run = Answers.read(answer, RunDetail.class);
-            if (session.isForPeople()) {
+            if (session.isHumanReadable()) {
                 board.show(List.of(run));
             }
             if (RunView.isStopped(run)) {
                 board.finish();
-                session.show(answer, Listing.RUNS.columns(), List.of(RunView.describeState(run.summary())));
+                session.printResult(answer, Listing.RUNS.columns(), List.of(RunView.describeState(run.summary())));
                 return run.summary().state();
             }
-            Patience.pause(EVERY);
+            Sleeper.sleep(POLL_INTERVAL);
         }
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.api.runs.RunDetail;
 import io.convoy.api.runs.RunSummary;
 import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.client.UrlText;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Progress;
@@ -23,39 +23,39 @@ public final class RunView {
     private static final Set<String> COMPLETED_STATES = Set.of("SUCCEEDED", "ROLLED_BACK");
     private static final Set<String> CURRENT_STEP_STATUSES = Set.of("UNDER_WAY", "UNDOING", "FAILED");
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern RUN_ID_PATTERN = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private RunView() {}
 
-    public static Optional<RunSummary> findLatest(ConvoyClient convoy, String cluster) {
-        return convoy.getItems("/runs?limit=1&cluster=" + UrlText.of(cluster), RunSummary.class).stream()
+    public static Optional<RunSummary> findLatest(ConvoyClient client, String cluster) {
+        return client.getItems("/runs?limit=1&cluster=" + UrlText.encode(cluster), RunSummary.class).stream()
                 .findFirst();
     }
 
     /** Reads the run with this id, or the latest run of the cluster with this name. */
-    public static RunDetail find(ConvoyClient convoy, String idOrCluster) {
-        String id = isId(idOrCluster)
+    public static RunDetail find(ConvoyClient client, String idOrCluster) {
+        String id = isRunId(idOrCluster)
                 ? idOrCluster
-                : findLatest(convoy, idOrCluster)
+                : findLatest(client, idOrCluster)
                         .orElseThrow(() -> new IllegalStateException("Cluster " + idOrCluster
                                 + " has no run: approve its plan and start its wave, or see ./convoy explain "
                                 + idOrCluster))
                         .id();
-        return convoy.get("/runs/" + id, RunDetail.class);
+        return client.get("/runs/" + id, RunDetail.class);
     }
 
     /** Waits until the cluster has a run other than {@code previous}, and returns that run. */
-    public static RunSummary awaitNextRun(ConvoyClient convoy, String cluster, Optional<RunSummary> previous) {
-        Optional<RunSummary> run = findLatest(convoy, cluster);
+    public static RunSummary awaitNextRun(ConvoyClient client, String cluster, Optional<RunSummary> previous) {
+        Optional<RunSummary> run = findLatest(client, cluster);
         while (run.isEmpty() || run.map(RunSummary::id).equals(previous.map(RunSummary::id))) {
-            Patience.pause(POLL_INTERVAL);
-            run = findLatest(convoy, cluster);
+            Sleeper.sleep(POLL_INTERVAL);
+            run = findLatest(client, cluster);
         }
         return run.get();
     }
 
-    public static boolean isId(String text) {
-        return ID.matcher(text).matches();
+    public static boolean isRunId(String text) {
+        return RUN_ID_PATTERN.matcher(text).matches();
     }
 
     /** Describes the run's cluster, its state and the reason for that state. */

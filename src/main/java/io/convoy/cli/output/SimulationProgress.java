@@ -7,32 +7,32 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The progress bar for a batch of program simulations. It is drawn only on an interactive terminal. */
 public final class SimulationProgress {
 
-    private static final int STEPS = 50;
+    private static final int REDRAW_COUNT = 50;
 
     private final PrintWriter out;
-    private final int all;
-    private final boolean draws = Terminal.isInteractive();
-    private final AtomicInteger done = new AtomicInteger();
+    private final int total;
+    private final boolean interactive = Terminal.isInteractive();
+    private final AtomicInteger completed = new AtomicInteger();
 
-    public SimulationProgress(PrintWriter out, int all) {
+    public SimulationProgress(PrintWriter out, int total) {
         this.out = out;
-        this.all = all;
+        this.total = total;
     }
 
-    public void one() {
-        int now = done.incrementAndGet();
-        if (draws && now % Math.max(1, all / STEPS) == 0) {
-            draw(now);
+    public void increment() {
+        int completedCount = completed.incrementAndGet();
+        if (interactive && completedCount % Math.max(1, total / REDRAW_COUNT) == 0) {
+            draw(completedCount);
         }
     }
 
-    private synchronized void draw(int now) {
-        out.print("\r" + ProgressBoard.bar(OptionalDouble.of((double) now / all)) + "  " + all + " simulated programs");
+    private synchronized void draw(int completedCount) {
+        out.print("\r" + ProgressBoard.formatBar(OptionalDouble.of((double) completedCount / total)) + "  " + total + " simulated programs");
         out.flush();
     }
 
     public void finish() {
-        if (draws) {
+        if (interactive) {
             out.print("\r\u001b[K");
         }
     }

@@ -19,11 +19,11 @@ import java.util.Locale;
 /** Prints the results of a program simulation as tables. */
 public final class SimulationReport {
 
-    private static final DateTimeFormatter DAY =
+    private static final DateTimeFormatter DAY_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter MINUTE =
+    private static final DateTimeFormatter MINUTE_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final int MOST_LEFT = 10;
+    private static final int MAX_UNFINISHED_ROWS = 10;
 
     private final PrintWriter out;
     private final ProgramRoster roster;
@@ -33,29 +33,29 @@ public final class SimulationReport {
         this.roster = roster;
     }
 
-    public void begins(String fleet, Instant from) {
+    public void printHeader(String fleet, Instant start) {
         out.printf(
                 "%d clusters of %s in %d waves, from %s (times are UTC)%n%n",
-                roster.size(), fleet, roster.program().waves().size(), DAY.format(from));
+                roster.size(), fleet, roster.program().waves().size(), DAY_FORMAT.format(start));
         out.flush();
     }
 
-    public void waves(SimulationResult expected, MonteCarloForecast forecast) {
-        Table table = new Table(List.of("wave", "clusters", "ends as expected", "P50", "P80", "P90"));
+    public void printWaves(SimulationResult expected, MonteCarloForecast forecast) {
+        TextTable table = new TextTable(List.of("wave", "clusters", "ends as expected", "P50", "P80", "P90"));
         for (Wave wave : roster.program().waves()) {
-            long clusters = roster.members().stream()
+            long clusterCount = roster.members().stream()
                     .filter(member -> member.wave().name().equals(wave.name()))
                     .count();
-            String end = expected.waveCompletionTime(wave.name()).map(MINUTE::format).orElse("never");
-            table.row(row(
+            String end = expected.waveCompletionTime(wave.name()).map(MINUTE_FORMAT::format).orElse("never");
+            table.addRow(formatRow(
                     wave.name(),
-                    clusters,
+                    clusterCount,
                     end,
                     java.util.Objects.requireNonNull(forecast.waves().get(wave.name()))));
         }
-        String end = expected.unfinished().isEmpty() ? MINUTE.format(expected.lastEnd()) : "never";
-        table.row(row("the program", roster.size(), end, forecast.end()));
-        show(table);
+        String end = expected.unfinished().isEmpty() ? MINUTE_FORMAT.format(expected.lastEnd()) : "never";
+        table.addRow(formatRow("the program", roster.size(), end, forecast.end()));
+        printTable(table);
         if (forecast.unfinishedCount() > 0) {
             out.printf(
                     "In %d of %d simulated programs some cluster never ended.%n%n",
@@ -63,57 +63,57 @@ public final class SimulationReport {
         }
     }
 
-    private static List<String> row(String name, long clusters, String end, TimePercentiles percentiles) {
+    private static List<String> formatRow(String name, long clusterCount, String end, TimePercentiles percentiles) {
         return List.of(
                 name,
-                Long.toString(clusters),
+                Long.toString(clusterCount),
                 end,
-                day(percentiles.p50()),
-                day(percentiles.p80()),
-                day(percentiles.p90()));
+                formatDay(percentiles.p50()),
+                formatDay(percentiles.p80()),
+                formatDay(percentiles.p90()));
     }
 
-    public void chain(DetailedSimulation expected) {
+    public void printCriticalChain(DetailedSimulation expected) {
         out.println("The critical chain: each waited for the one above it.");
-        Table table = new Table(List.of("cluster", "from", "to", "waited for"));
+        TextTable table = new TextTable(List.of("cluster", "from", "to", "waited for"));
         for (ChainLink link : expected.criticalChain()) {
-            table.row(List.of(
-                    link.cluster().value(), MINUTE.format(link.start()), MINUTE.format(link.end()), link.waitedFor()));
+            table.addRow(List.of(
+                    link.cluster().value(), MINUTE_FORMAT.format(link.start()), MINUTE_FORMAT.format(link.end()), link.waitedFor()));
         }
-        show(table);
+        printTable(table);
     }
 
-    public void costs(List<LimitCost> costs) {
+    public void printRuleCosts(List<LimitCost> costs) {
         out.println("What each rule costs: without that one rule the program would end earlier by");
-        Table table = new Table(List.of("rule", "days"));
+        TextTable table = new TextTable(List.of("rule", "days"));
         for (LimitCost cost : costs) {
-            table.row(List.of(cost.what(), days(cost.sooner())));
+            table.addRow(List.of(cost.what(), formatDays(cost.sooner())));
         }
-        show(table);
+        printTable(table);
     }
 
-    public void left(DetailedSimulation expected) {
+    public void printUnfinishedClusters(DetailedSimulation expected) {
         if (expected.unfinishedReasons().isEmpty()) {
             return;
         }
         out.printf("%d clusters never end:%n", expected.unfinishedReasons().size());
-        Table table = new Table(List.of("cluster", "blocked by"));
+        TextTable table = new TextTable(List.of("cluster", "blocked by"));
         expected.unfinishedReasons().entrySet().stream()
-                .limit(MOST_LEFT)
-                .forEach(one -> table.row(List.of(one.getKey(), one.getValue())));
-        show(table);
+                .limit(MAX_UNFINISHED_ROWS)
+                .forEach(entry -> table.addRow(List.of(entry.getKey(), entry.getValue())));
+        printTable(table);
     }
 
-    private void show(Table table) {
-        out.println(table.fitting(Terminal.width()));
+    private void printTable(TextTable table) {
+        out.println(table.render(Terminal.width()));
         out.flush();
     }
 
-    private static String day(Instant instant) {
-        return instant.equals(Instant.MAX) ? "never" : DAY.format(instant);
+    private static String formatDay(Instant instant) {
+        return instant.equals(Instant.MAX) ? "never" : DAY_FORMAT.format(instant);
     }
 
-    private static String days(Duration sooner) {
-        return String.format(Locale.ROOT, "%.1f", sooner.toMinutes() / 60.0 / 24.0);
+    private static String formatDays(Duration duration) {
+        return String.format(Locale.ROOT, "%.1f", duration.toMinutes() / 60.0 / 24.0);
     }
 }

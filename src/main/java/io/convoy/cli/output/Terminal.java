@@ -3,13 +3,13 @@ package io.convoy.cli.output;
 /** Reports the properties of the terminal that receives the output. */
 public final class Terminal {
 
-    private static final int USUAL_WIDTH = 100;
+    private static final int DEFAULT_WIDTH = 100;
 
     private Terminal() {}
 
     public static int width() {
         String columns = System.getenv("COLUMNS");
-        return columns != null && columns.matches("\\d{2,4}") ? Integer.parseInt(columns) : USUAL_WIDTH;
+        return columns != null && columns.matches("\\d{2,4}") ? Integer.parseInt(columns) : DEFAULT_WIDTH;
     }
 
     /**

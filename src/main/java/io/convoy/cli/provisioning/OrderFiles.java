@@ -21,7 +21,7 @@ final class OrderFiles {
     private static final List<String> PLAN_FIELDS = List.of("planRevision", "blocked", "step", "action");
 
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
-    private static final Pattern JINJA = Pattern.compile("\\{[{%#]");
+    private static final Pattern JINJA_DELIMITER = Pattern.compile("\\{[{%#]");
 
     private OrderFiles() {}
 
@@ -33,24 +33,24 @@ final class OrderFiles {
         for (JsonNode item : orders) {
             ObjectNode order = item.<ObjectNode>deepCopy().remove(PLAN_FIELDS);
             String node = order.path("node").asText();
-            Path folder = resolve(directory, node);
+            Path folder = resolveSafely(directory, node);
             if (item.path("action").asText().equals("start")) {
                 nodes.set(node, order);
                 groups.withObjectProperty(order.path("software").asText().replace('-', '_'))
                         .withObjectProperty("hosts")
                         .set(node, hostVariables(order));
             } else {
-                folder = resolve(folder, item.path("step").asText());
+                folder = resolveSafely(folder, item.path("step").asText());
             }
             for (Map.Entry<String, JsonNode> file : order.path("files").properties()) {
-                files.put(resolve(folder, file.getKey()), file.getValue().asText());
+                files.put(resolveSafely(folder, file.getKey()), file.getValue().asText());
             }
-            files.put(folder.resolve("order.json"), pretty(order));
+            files.put(folder.resolve("order.json"), toPrettyJson(order));
         }
-        files.put(directory.resolve("ansible-inventory.json"), pretty(groups));
+        files.put(directory.resolve("ansible-inventory.json"), toPrettyJson(groups));
         files.put(
                 directory.resolve("convoy.auto.tfvars.json"),
-                pretty(JSON.objectNode().set("nodes", nodes)));
+                toPrettyJson(JSON.objectNode().set("nodes", nodes)));
         for (Map.Entry<Path, String> file : files.entrySet()) {
             Files.createDirectories(file.getKey().toAbsolutePath().getParent());
             Files.writeString(file.getKey(), file.getValue());
@@ -81,21 +81,21 @@ final class OrderFiles {
             value.forEach(element -> copy.add(protectFromTemplating(element)));
             return copy;
         }
-        return JINJA.matcher(value.asText()).find() ? JSON.objectNode().set("__ansible_unsafe", value) : value;
+        return JINJA_DELIMITER.matcher(value.asText()).find() ? JSON.objectNode().set("__ansible_unsafe", value) : value;
     }
 
     /**
      * Resolves a plain file name within a folder. The name comes from the server, so it must not be able to point
      * outside the folder.
      */
-    private static Path resolve(Path folder, String name) throws IOException {
+    private static Path resolveSafely(Path folder, String name) throws IOException {
         if (!FILE_NAME.matcher(name).matches()) {
             throw new IOException("'" + name + "' is not a plain file name");
         }
         return folder.resolve(name);
     }
 
-    private static String pretty(JsonNode value) {
+    private static String toPrettyJson(JsonNode value) {
         return value.toPrettyString() + "\n";
     }
 }

@@ -3,10 +3,10 @@ package io.convoy.cli.provisioning;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.plans.OrderBody;
 import io.convoy.cli.client.Answers;
-import io.convoy.cli.client.Pages;
+import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,20 +33,20 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class OrdersCommand implements Callable<Integer> {
 
-    private static final int BLOCKED = 2;
+    private static final int EXIT_PLAN_BLOCKED = 2;
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("node", "/node"),
-            Column.at("action", "/action"),
-            Column.at("address", "/address"),
-            Column.at("software", "/software"),
-            Column.at("version", "/version"),
-            Column.at("provider", "/placement/provider").onlyWide(),
-            Column.at("region", "/placement/region").onlyWide(),
-            Column.at("rack", "/placement/rack"),
-            Column.at("machine type", "/placement/nodeSize").onlyWide(),
-            Column.by("ports", OrdersCommand::listPorts).onlyWide(),
-            Column.at("step", "/step").onlyWide());
+            Column.fromPointer("node", "/node"),
+            Column.fromPointer("action", "/action"),
+            Column.fromPointer("address", "/address"),
+            Column.fromPointer("software", "/software"),
+            Column.fromPointer("version", "/version"),
+            Column.fromPointer("provider", "/placement/provider").wideOnly(),
+            Column.fromPointer("region", "/placement/region").wideOnly(),
+            Column.fromPointer("rack", "/placement/rack"),
+            Column.fromPointer("machine type", "/placement/nodeSize").wideOnly(),
+            Column.computed("ports", OrdersCommand::formatPorts).wideOnly(),
+            Column.fromPointer("step", "/step").wideOnly());
 
     @Parameters(paramLabel = "CLUSTER")
     String cluster;
@@ -59,26 +59,26 @@ public final class OrdersCommand implements Callable<Integer> {
     Path directory;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        JsonNode orders = Pages.all(session.convoy(), "/clusters/" + UrlText.of(cluster) + "/orders");
-        session.list(orders, COLUMNS);
+        JsonNode orders = PagedListReader.fetchAll(session.client(), "/clusters/" + UrlText.encode(cluster) + "/orders");
+        session.printList(orders, COLUMNS);
         if (Answers.readAll(orders, OrderBody.class).stream().anyMatch(OrderBody::blocked)) {
             session.err()
                     .println("The plan of " + cluster + " is blocked, so these orders may be incomplete"
                             + (directory == null ? "" : " and were not written") + ": ./convoy plan " + cluster
                             + " shows why");
-            return BLOCKED;
+            return EXIT_PLAN_BLOCKED;
         }
         if (directory != null) {
-            write(orders, directory);
+            writeOrders(orders, directory);
         }
         return 0;
     }
 
-    private void write(JsonNode orders, Path target) {
+    private void writeOrders(JsonNode orders, Path target) {
         try {
             OrderFiles.write(orders, target).forEach(file -> session.err().println("Written: " + file));
         } catch (IOException e) {
@@ -93,7 +93,7 @@ public final class OrdersCommand implements Callable<Integer> {
         }
     }
 
-    private static String listPorts(JsonNode order) {
+    private static String formatPorts(JsonNode order) {
         return order.path("ports").properties().stream()
                 .map(port -> port.getKey() + "=" + port.getValue().asText())
                 .collect(Collectors.joining(" "));

@@ -1,7 +1,7 @@
 package io.convoy.cli.provisioning;
 
 import io.convoy.base.DurationText;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import io.convoy.provision.adapters.ProtocolCheck;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import java.io.PrintWriter;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "provisioner",
         description = "Test a program that starts and deletes nodes.",
-        subcommands = ProvisionerCommand.Check.class,
+        subcommands = ProvisionerCommand.CheckCommand.class,
         mixinStandardHelpOptions = true)
 public final class ProvisionerCommand {
 
@@ -39,9 +39,9 @@ public final class ProvisionerCommand {
                 "Exit code 1 if the program breaks the protocol."
             },
             mixinStandardHelpOptions = true)
-    static final class Check implements Callable<Integer> {
+    static final class CheckCommand implements Callable<Integer> {
 
-        private static final Duration POLL = Duration.ofMillis(500);
+        private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
         @Parameters(
                 paramLabel = "NAME",
@@ -88,7 +88,7 @@ public final class ProvisionerCommand {
                         out.flush();
                     });
             boolean passed = lifecycle
-                    ? check.checkLifecycle(DurationText.parse(wait), Clock.systemUTC(), () -> Patience.pause(POLL))
+                    ? check.checkLifecycle(DurationText.parse(wait), Clock.systemUTC(), () -> Sleeper.sleep(POLL_INTERVAL))
                     : check.checkReadOnlyCall();
             out.println("Provisioner " + name + (passed ? " passed" : " failed")
                     + (passed && !lifecycle ? "; --lifecycle also tests provide, stop and retire" : ""));

@@ -19,21 +19,21 @@ public record ConvoyHome(Path directory) {
      *
      * @throws IllegalStateException if another user owns the directory or can write to it
      */
-    public ConvoyHome made() {
+    public ConvoyHome ensureExists() {
         try {
-            PrivateDirectory.make(directory);
+            PrivateDirectory.createOrRestrict(directory);
             return this;
         } catch (IOException e) {
             throw new UncheckedIOException("CONVOY_HOME " + directory + " cannot be created", e);
         }
     }
 
-    public Path database() {
+    public Path databaseDirectory() {
         return directory.resolve("postgresql");
     }
 
     /** Returns the directory for the binaries of the bundled PostgreSQL. */
-    Path postgresPrograms() {
+    Path postgresBinariesDirectory() {
         return directory.resolve("postgresql-binaries");
     }
 
@@ -41,7 +41,7 @@ public record ConvoyHome(Path directory) {
      * Returns the file with the PostgreSQL superuser's password, in the {@code .pgpass} format. The password changes at
      * every start.
      */
-    Path postgresPassword() {
+    Path postgresPasswordFile() {
         return directory.resolve("postgresql.pgpass");
     }
 }

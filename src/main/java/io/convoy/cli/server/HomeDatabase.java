@@ -14,39 +14,39 @@ public final class HomeDatabase implements AutoCloseable {
     private static final int PORT_LINE = 3;
 
     private final Connection connection;
-    private final Optional<OwnPostgres> startedPostgres;
+    private final Optional<BundledPostgres> startedPostgres;
 
-    private HomeDatabase(Connection connection, Optional<OwnPostgres> startedPostgres) {
+    private HomeDatabase(Connection connection, Optional<BundledPostgres> startedPostgres) {
         this.connection = connection;
         this.startedPostgres = startedPostgres;
     }
 
     public static boolean exists(ConvoyHome home) {
-        return Files.exists(home.database().resolve("PG_VERSION"));
+        return Files.exists(home.databaseDirectory().resolve("PG_VERSION"));
     }
 
     /** Whether the home's PostgreSQL is running. It outlives a server that was killed. */
     public static boolean isRunning(ConvoyHome home) throws IOException {
-        return PostgresLeftover.runningIn(home.database()).isPresent();
+        return PostgresProcesses.findPostmaster(home.databaseDirectory()).isPresent();
     }
 
     /** The first release had no passwords, and cannot open its database again once {@link #start} has set them. */
     public static boolean hasPasswords(ConvoyHome home) {
-        return Files.exists(home.postgresPassword());
+        return Files.exists(home.postgresPasswordFile());
     }
 
     /** Connects to the running PostgreSQL as its administrator, the only role whose password is stored. */
     public static HomeDatabase connect(ConvoyHome home) throws IOException, SQLException {
-        List<String> pidFile = Files.readAllLines(home.database().resolve("postmaster.pid"));
+        List<String> pidFile = Files.readAllLines(home.databaseDirectory().resolve("postmaster.pid"));
         if (pidFile.size() <= PORT_LINE) {
             throw new IllegalStateException("PostgreSQL in " + home.directory() + " is still starting: try again");
         }
         String password = hasPasswords(home)
-                ? Files.readString(home.postgresPassword()).strip().replaceFirst(".*:", "")
+                ? Files.readString(home.postgresPasswordFile()).strip().replaceFirst(".*:", "")
                 : "";
         String url = "jdbc:postgresql://127.0.0.1:" + pidFile.get(PORT_LINE).strip() + "/postgres";
         return new HomeDatabase(
-                DriverManager.getConnection(url, PostgresLogin.ADMINISTRATOR, password), Optional.empty());
+                DriverManager.getConnection(url, PostgresLogin.SUPERUSER, password), Optional.empty());
     }
 
     /**
@@ -54,9 +54,9 @@ public final class HomeDatabase implements AutoCloseable {
      * holds the {@link HomeLock}.
      */
     public static HomeDatabase start(ConvoyHome home) throws SQLException {
-        OwnPostgres postgres = OwnPostgres.start(home);
+        BundledPostgres postgres = BundledPostgres.start(home);
         try {
-            PostgresLogin login = postgres.convoy();
+            PostgresLogin login = postgres.convoyLogin();
             return new HomeDatabase(
                     DriverManager.getConnection(postgres.jdbcUrl(), login.user(), login.password()),
                     Optional.of(postgres));
@@ -75,7 +75,7 @@ public final class HomeDatabase implements AutoCloseable {
         try {
             connection.close();
         } finally {
-            startedPostgres.ifPresent(OwnPostgres::close);
+            startedPostgres.ifPresent(BundledPostgres::close);
         }
     }
 }

@@ -14,31 +14,31 @@ import java.nio.file.StandardOpenOption;
  */
 public final class HomeLock implements AutoCloseable {
 
-    private final FileChannel file;
+    private final FileChannel channel;
 
-    private HomeLock(FileChannel file) {
-        this.file = file;
+    private HomeLock(FileChannel channel) {
+        this.channel = channel;
     }
 
-    public static HomeLock take(ConvoyHome home) {
-        Path path = home.made().directory().resolve("lock");
+    public static HomeLock acquire(ConvoyHome home) {
+        Path path = home.ensureExists().directory().resolve("lock");
         try {
-            FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = tryLock(file);
+            FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileLock lock = tryLock(channel);
             if (lock == null) {
-                file.close();
+                channel.close();
                 throw new IllegalStateException("Another Convoy is running with CONVOY_HOME=" + home.directory()
                         + ": stop it, or choose another CONVOY_HOME");
             }
-            return new HomeLock(file);
+            return new HomeLock(channel);
         } catch (IOException e) {
             throw new UncheckedIOException("CONVOY_HOME cannot be locked: " + path, e);
         }
     }
 
-    private static @org.jspecify.annotations.Nullable FileLock tryLock(FileChannel file) throws IOException {
+    private static @org.jspecify.annotations.Nullable FileLock tryLock(FileChannel channel) throws IOException {
         try {
-            return file.tryLock();
+            return channel.tryLock();
         } catch (OverlappingFileLockException e) {
             return null;
         }
@@ -47,7 +47,7 @@ public final class HomeLock implements AutoCloseable {
     @Override
     public void close() {
         try {
-            file.close();
+            channel.close();
         } catch (IOException e) {
             throw new UncheckedIOException("The lock of CONVOY_HOME did not close", e);
         }

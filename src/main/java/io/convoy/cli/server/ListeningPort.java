@@ -13,24 +13,24 @@ import java.util.Optional;
  */
 public record ListeningPort(String host, int port) {
 
-    private static final String USUAL_HOST = "127.0.0.1";
-    private static final String USUAL_PORT = "8080";
+    private static final String DEFAULT_HOST = "127.0.0.1";
+    private static final String DEFAULT_PORT = "8080";
 
     public static ListeningPort of(Map<String, String> environment) {
-        String port = setting("quarkus.http.port", "QUARKUS_HTTP_PORT", environment)
+        String port = findSetting("quarkus.http.port", "QUARKUS_HTTP_PORT", environment)
                 .or(() -> Optional.ofNullable(environment.get("CONVOY_PORT")))
-                .orElse(USUAL_PORT);
+                .orElse(DEFAULT_PORT);
         try {
             return new ListeningPort(
-                    setting("quarkus.http.host", "QUARKUS_HTTP_HOST", environment)
-                            .orElse(USUAL_HOST),
+                    findSetting("quarkus.http.host", "QUARKUS_HTTP_HOST", environment)
+                            .orElse(DEFAULT_HOST),
                     Integer.parseInt(port));
         } catch (NumberFormatException e) {
             throw new IllegalStateException("CONVOY_PORT is '" + port + "', which is not a number", e);
         }
     }
 
-    private static Optional<String> setting(String property, String variable, Map<String, String> environment) {
+    private static Optional<String> findSetting(String property, String variable, Map<String, String> environment) {
         return Optional.ofNullable(System.getProperty(property))
                 .or(() -> Optional.ofNullable(environment.get(variable)));
     }
@@ -40,7 +40,7 @@ public record ListeningPort(String host, int port) {
      *
      * @throws IllegalStateException if it cannot, for example because another process listens on it
      */
-    public void checkFree() {
+    public void requireFree() {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));

@@ -10,20 +10,20 @@ public record PostgresLogin(String user, String password) {
      * The name of PostgreSQL's initial superuser. Convoy uses it only to start PostgreSQL and to set up its own
      * restricted role.
      */
-    static final String ADMINISTRATOR = "postgres";
+    static final String SUPERUSER = "postgres";
 
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int BYTES = 24;
+    private static final int PASSWORD_BYTES = 24;
 
     static PostgresLogin withNewPassword(String user) {
-        byte[] password = new byte[BYTES];
+        byte[] password = new byte[PASSWORD_BYTES];
         RANDOM.nextBytes(password);
         // URL-safe Base64 has only letters, digits, - and _, which need no quoting in SQL or in a pgpass file.
         return new PostgresLogin(user, Base64.getUrlEncoder().withoutPadding().encodeToString(password));
     }
 
     /** Returns these credentials as a line for the file that {@code PGPASSFILE} names. */
-    String passwordLine() {
+    String toPgpassLine() {
         return "*:*:*:" + user + ":" + password + "\n";
     }
 

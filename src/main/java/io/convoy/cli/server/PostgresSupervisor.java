@@ -13,33 +13,33 @@ final class PostgresSupervisor {
 
     private static final Logger LOG = Logger.getLogger(PostgresSupervisor.class);
 
-    private static final int SECONDS_BETWEEN_STARTS = 2;
+    private static final int RETRY_DELAY_SECONDS = 2;
 
-    private final PostgresLaunch launch;
+    private final PostgresLauncher launcher;
     private EmbeddedPostgres postgres;
     private boolean closed;
 
-    private PostgresSupervisor(PostgresLaunch launch, EmbeddedPostgres postgres) {
-        this.launch = launch;
+    private PostgresSupervisor(PostgresLauncher launcher, EmbeddedPostgres postgres) {
+        this.launcher = launcher;
         this.postgres = postgres;
     }
 
-    static PostgresSupervisor start(PostgresLaunch launch) throws IOException {
-        PostgresSupervisor supervisor = new PostgresSupervisor(launch, launch.start());
-        Thread watch = new Thread(supervisor::watch, "postgresql-supervisor");
-        watch.setDaemon(true);
-        watch.start();
+    static PostgresSupervisor start(PostgresLauncher launcher) throws IOException {
+        PostgresSupervisor supervisor = new PostgresSupervisor(launcher, launcher.start());
+        Thread thread = new Thread(supervisor::restartWhenExited, "postgresql-supervisor");
+        thread.setDaemon(true);
+        thread.start();
         return supervisor;
     }
 
-    private void watch() {
+    private void restartWhenExited() {
         try {
             do {
-                Optional<ProcessHandle> running = launch.running();
-                if (running.isPresent()) {
-                    running.get().onExit().join();
+                Optional<ProcessHandle> process = launcher.findRunningProcess();
+                if (process.isPresent()) {
+                    process.get().onExit().join();
                 }
-            } while (startAgain());
+            } while (restart());
         } catch (IOException e) {
             LOG.error("Convoy no longer restarts PostgreSQL if it fails", e);
         } catch (InterruptedException e) {
@@ -48,25 +48,25 @@ final class PostgresSupervisor {
     }
 
     /** Restarts PostgreSQL, retrying until it starts. Returns false if the supervisor was closed instead. */
-    private synchronized boolean startAgain() throws InterruptedException {
+    private synchronized boolean restart() throws InterruptedException {
         while (!closed) {
             LOG.warn("PostgreSQL stopped unexpectedly; Convoy starts it again");
             try {
                 // The process is gone, but the library still holds its lock on the data directory.
                 postgres.close();
-                postgres = launch.start();
+                postgres = launcher.start();
                 LOG.info("PostgreSQL is running again");
                 return true;
             } catch (IOException | RuntimeException e) {
-                LOG.errorf("PostgreSQL does not start, next try in %d s: %s", SECONDS_BETWEEN_STARTS, e.getMessage());
-                wait(SECONDS_BETWEEN_STARTS * 1000L);
+                LOG.errorf("PostgreSQL does not start, next try in %d s: %s", RETRY_DELAY_SECONDS, e.getMessage());
+                wait(RETRY_DELAY_SECONDS * 1000L);
             }
         }
         return false;
     }
 
     String jdbcUrl() {
-        return launch.jdbcUrl();
+        return launcher.jdbcUrl();
     }
 
     synchronized void close() throws IOException {

@@ -19,44 +19,44 @@ final class PrivateDirectory {
     private PrivateDirectory() {}
 
     /** Creates the directory if it is missing, and removes all permissions of other users. */
-    static void make(Path directory) throws IOException {
+    static void createOrRestrict(Path directory) throws IOException {
         FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(OWNER_ONLY);
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory, ownerOnly);
         }
-        refuseForeign(directory);
-        refuseWritable(directory);
-        close(directory);
+        requireOwnedByCurrentUser(directory);
+        requireNotWritableByOthers(directory);
+        restrictToOwner(directory);
     }
 
-    static void close(Path directory) throws IOException {
+    static void restrictToOwner(Path directory) throws IOException {
         Files.setPosixFilePermissions(directory, OWNER_ONLY);
     }
 
-    private static void refuseForeign(Path directory) throws IOException {
+    private static void requireOwnedByCurrentUser(Path directory) throws IOException {
         // The owner of a newly created file is the most reliable way to identify this process's user.
-        Path mine = Files.createTempFile("convoy", "");
+        Path probeFile = Files.createTempFile("convoy", "");
         try {
-            if (!Files.getOwner(directory).equals(Files.getOwner(mine))) {
+            if (!Files.getOwner(directory).equals(Files.getOwner(probeFile))) {
                 throw new IllegalStateException(directory + " belongs to "
                         + Files.getOwner(directory).getName()
                         + ", not to the user who runs Convoy: run it as that user,"
                         + " or choose another CONVOY_HOME");
             }
         } finally {
-            Files.delete(mine);
+            Files.delete(probeFile);
         }
     }
 
-    private static void refuseWritable(Path directory) throws IOException {
-        if (othersCanWrite(directory)) {
+    private static void requireNotWritableByOthers(Path directory) throws IOException {
+        if (isWritableByOthers(directory)) {
             throw new IllegalStateException("Other users can write to " + directory
                     + ", so its files may be theirs: check them, then run chmod 700 " + directory
                     + ", or choose another CONVOY_HOME");
         }
     }
 
-    static boolean othersCanWrite(Path directory) throws IOException {
+    static boolean isWritableByOthers(Path directory) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
         return permissions.contains(PosixFilePermission.GROUP_WRITE)
                 || permissions.contains(PosixFilePermission.OTHERS_WRITE);

@@ -14,16 +14,16 @@ import java.util.Map;
  */
 public final class ReadinessProbe {
 
-    private static final int LONGEST_MILLIS = 8_000;
+    private static final int TIMEOUT_MILLIS = 8_000;
 
     private ReadinessProbe() {}
 
     /** Checks the server whose URL is the first argument or, without arguments, the server in the same container. */
     public static void main(String... arguments) {
-        System.exit(ask(server(System.getenv(), arguments), System.out));
+        System.exit(checkReadiness(resolveServerUri(System.getenv(), arguments), System.out));
     }
 
-    static URI server(Map<String, String> environment, String... arguments) {
+    static URI resolveServerUri(Map<String, String> environment, String... arguments) {
         return URI.create(
                 arguments.length > 0
                         ? arguments[0]
@@ -31,15 +31,15 @@ public final class ReadinessProbe {
     }
 
     /** Prints the server's readiness response and returns the exit code: 0 if the server is ready, otherwise 1. */
-    static int ask(URI server, PrintStream out) {
+    static int checkReadiness(URI server, PrintStream out) {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     server.resolve("/q/health/ready").toURL().openConnection();
-            connection.setConnectTimeout(LONGEST_MILLIS);
-            connection.setReadTimeout(LONGEST_MILLIS);
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            try (InputStream answer = ready ? connection.getInputStream() : connection.getErrorStream()) {
-                out.println(answer == null ? "" : new String(answer.readAllBytes(), StandardCharsets.UTF_8));
+            try (InputStream body = ready ? connection.getInputStream() : connection.getErrorStream()) {
+                out.println(body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
             }
             return ready ? 0 : 1;
         } catch (IOException e) {

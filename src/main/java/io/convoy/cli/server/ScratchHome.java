@@ -17,9 +17,9 @@ public final class ScratchHome implements AutoCloseable {
     public static ScratchHome create(ConvoyHome parent) throws IOException {
         ScratchHome scratch = new ScratchHome(new ConvoyHome(parent.directory().resolve("scratch")));
         scratch.close();
-        scratch.home.made();
-        PostgresPrograms.in(parent.postgresPrograms());
-        Files.createSymbolicLink(scratch.home.postgresPrograms(), parent.postgresPrograms());
+        scratch.home.ensureExists();
+        PostgresBinaries.prepareDirectory(parent.postgresBinariesDirectory());
+        Files.createSymbolicLink(scratch.home.postgresBinariesDirectory(), parent.postgresBinariesDirectory());
         return scratch;
     }
 
@@ -29,15 +29,15 @@ public final class ScratchHome implements AutoCloseable {
 
     /** Copies the files of a stopped database. */
     public void copyDatabaseFrom(ConvoyHome source) throws IOException {
-        FileUtils.copyDirectory(source.database().toFile(), home.database().toFile());
-        PrivateDirectory.close(home.database());
-        Files.deleteIfExists(home.database().resolve("postmaster.pid"));
+        FileUtils.copyDirectory(source.databaseDirectory().toFile(), home.databaseDirectory().toFile());
+        PrivateDirectory.restrictToOwner(home.databaseDirectory());
+        Files.deleteIfExists(home.databaseDirectory().resolve("postmaster.pid"));
     }
 
     @Override
     public void close() throws IOException {
-        PostgresLeftover.endIn(home.database());
-        Files.deleteIfExists(home.postgresPrograms());
+        PostgresProcesses.stopIfRunning(home.databaseDirectory());
+        Files.deleteIfExists(home.postgresBinariesDirectory());
         FileUtils.deleteDirectory(home.directory().toFile());
     }
 }

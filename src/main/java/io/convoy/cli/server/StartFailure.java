@@ -12,13 +12,13 @@ public final class StartFailure {
 
     private StartFailure() {}
 
-    public static String words(Throwable failure) {
-        List<Throwable> causes = causes(failure);
+    public static String describe(Throwable failure) {
+        List<Throwable> causes = listCauses(failure);
         return "Convoy did not start: "
-                + database(causes)
+                + findDatabaseCause(causes)
                         .map(e -> "its database cannot be used (" + firstLine(e)
                                 + "): see QUARKUS_DATASOURCE_JDBC_URL, _USERNAME and _PASSWORD")
-                        .or(() -> explained(causes).map(StartFailure::firstLine))
+                        .or(() -> findExplainedCause(causes).map(StartFailure::firstLine))
                         .orElseGet(() -> firstLine(causes.get(0)));
     }
 
@@ -27,12 +27,12 @@ public final class StartFailure {
      * stack trace.
      */
     public static boolean isExplained(Throwable failure) {
-        List<Throwable> causes = causes(failure);
-        return database(causes).isPresent() || explained(causes).isPresent();
+        List<Throwable> causes = listCauses(failure);
+        return findDatabaseCause(causes).isPresent() || findExplainedCause(causes).isPresent();
     }
 
     /** Returns the failure and its causes, innermost first. */
-    private static List<Throwable> causes(Throwable failure) {
+    private static List<Throwable> listCauses(Throwable failure) {
         List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = failure; cause != null && !causes.contains(cause); cause = cause.getCause()) {
             causes.add(cause);
@@ -41,28 +41,28 @@ public final class StartFailure {
         return causes;
     }
 
-    private static Optional<Throwable> database(List<Throwable> causes) {
+    private static Optional<Throwable> findDatabaseCause(List<Throwable> causes) {
         return causes.stream().filter(SQLException.class::isInstance).findFirst();
     }
 
     /** Returns the innermost exception of a type that Convoy's own checks throw with a message for the operator. */
-    private static Optional<Throwable> explained(List<Throwable> causes) {
+    private static Optional<Throwable> findExplainedCause(List<Throwable> causes) {
         return causes.stream()
                 .filter(cause -> cause instanceof IllegalStateException
                         || cause instanceof IllegalArgumentException
                         || cause instanceof UncheckedIOException)
-                .filter(StartFailure::hasOwnWords)
+                .filter(StartFailure::hasOwnMessage)
                 .findFirst();
     }
 
-    private static boolean hasOwnWords(Throwable thrown) {
-        return thrown.getMessage() != null && !thrown.getMessage().equals(String.valueOf(thrown.getCause()));
+    private static boolean hasOwnMessage(Throwable throwable) {
+        return throwable.getMessage() != null && !throwable.getMessage().equals(String.valueOf(throwable.getCause()));
     }
 
-    private static String firstLine(Throwable thrown) {
-        String message = thrown.getMessage();
+    private static String firstLine(Throwable throwable) {
+        String message = throwable.getMessage();
         return message == null || message.isBlank()
-                ? thrown.getClass().getSimpleName()
+                ? throwable.getClass().getSimpleName()
                 : message.lines().findFirst().orElse(message);
     }
 }

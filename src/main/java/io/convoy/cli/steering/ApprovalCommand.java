@@ -1,7 +1,7 @@
 package io.convoy.cli.steering;
 
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,9 +22,9 @@ final class ApprovalCommand {
                             description = "The plan's revision (default: ${DEFAULT-VALUE}).",
                             defaultValue = "latest")
                     String revision,
-            @Mixin Session session) {
-        session.convoy().delete("/clusters/" + UrlText.of(cluster) + "/plans/" + UrlText.of(revision) + "/approval");
-        session.did(
+            @Mixin CommandSession session) {
+        session.client().delete("/clusters/" + UrlText.encode(cluster) + "/plans/" + UrlText.encode(revision) + "/approval");
+        session.printActionResult(
                 cluster, "withdrawn", "Withdrawn: " + cluster + " will not start until one of its plans is approved");
         return 0;
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Watching;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.WatchOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +23,13 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class CalendarCommand {
 
-    private static final String CALENDARS = "/program/calendars/";
+    private static final String CALENDARS_PATH = "/program/calendars/";
 
     @Command(name = "list", description = "List the calendars.", mixinStandardHelpOptions = true)
-    int list(@Mixin Watching watching, @Mixin Session session) {
-        watching.list(
+    int list(@Mixin WatchOption watchOption, @Mixin CommandSession session) {
+        watchOption.printList(
                 session,
-                () -> session.convoy().get(Listing.CALENDARS.path()).path("items"),
+                () -> session.client().get(Listing.CALENDARS.path()).path("items"),
                 Listing.CALENDARS.columns());
         return 0;
     }
@@ -39,7 +39,7 @@ final class CalendarCommand {
             description =
                     "Import the events of an iCalendar file into the program. Importing the same name again replaces them.",
             mixinStandardHelpOptions = true)
-    int take(
+    int importCalendar(
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1", paramLabel = "FILE") Path file,
             @Option(
@@ -59,31 +59,31 @@ final class CalendarCommand {
                             description = "Apply only to these clusters, such as team=shop.")
                     @Nullable
                     String select,
-            @Mixin Session session)
+            @Mixin CommandSession session)
             throws IOException {
         if (!Files.isReadable(file)) {
             throw new IllegalStateException("There is no readable file " + file);
         }
-        ConvoyClient convoy = session.convoy();
-        String path = CALENDARS + UrlText.of(name) + "?as=" + UrlText.of(as) + given("timeZone", timeZone)
-                + given("select", select);
-        convoy.postText(path, Files.readAllBytes(file), "text/calendar");
-        JsonNode calendar = convoy.get(CALENDARS + UrlText.of(name));
-        session.show(
+        ConvoyClient client = session.client();
+        String path = CALENDARS_PATH + UrlText.encode(name) + "?as=" + UrlText.encode(as) + optionalQueryParameter("timeZone", timeZone)
+                + optionalQueryParameter("select", select);
+        client.postText(path, Files.readAllBytes(file), "text/calendar");
+        JsonNode calendar = client.get(CALENDARS_PATH + UrlText.encode(name));
+        session.printResult(
                 calendar,
                 Listing.CALENDARS.columns(),
                 List.of(name + ": " + calendar.path("events").asText() + " events as " + as));
         return 0;
     }
 
-    private static String given(String parameter, @Nullable String value) {
-        return value == null ? "" : "&" + parameter + "=" + UrlText.of(value);
+    private static String optionalQueryParameter(String parameter, @Nullable String value) {
+        return value == null ? "" : "&" + parameter + "=" + UrlText.encode(value);
     }
 
     @Command(name = "remove", description = "Remove a calendar and its events.", mixinStandardHelpOptions = true)
-    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin Session session) {
-        session.convoy().delete(CALENDARS + UrlText.of(name));
-        session.did(name, "removed", "Removed: the events of " + name + " no longer affect any cluster");
+    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin CommandSession session) {
+        session.client().delete(CALENDARS_PATH + UrlText.encode(name));
+        session.printActionResult(name, "removed", "Removed: the events of " + name + " no longer affect any cluster");
         return 0;
     }
 }

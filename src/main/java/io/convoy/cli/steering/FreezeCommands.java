@@ -7,8 +7,8 @@ import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
 import io.convoy.inventory.model.Plurals;
 import java.time.Clock;
 import java.time.Instant;
@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
 final class FreezeCommands {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("cluster", "/cluster"),
-            Column.at("until", "/until"),
-            Column.at("enforced", "/enforcedAt"),
-            Column.at("reason", "/reason"));
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("until", "/until"),
+            Column.fromPointer("enforced", "/enforcedAt"),
+            Column.fromPointer("reason", "/reason"));
 
     @Command(
             name = "freeze",
@@ -44,16 +44,16 @@ final class FreezeCommands {
                             description =
                                     "When it ends: a time with its zone (2027-01-31T06:00Z), or a duration from now (30m, 8h, 2d).")
                     String until,
-            @Mixin Session session) {
-        Instant end = Until.parse(until, Clock.systemUTC().instant());
-        JsonNode answer = session.convoy()
-                .put(path(cluster) + "/schema-freeze", Map.of("reason", reason, "until", end.toString()));
+            @Mixin CommandSession session) {
+        Instant end = EndTimeParser.parse(until, Clock.systemUTC().instant());
+        JsonNode answer = session.client()
+                .put(clusterPath(cluster) + "/schema-freeze", Map.of("reason", reason, "until", end.toString()));
         SchemaFreezeBody freeze = Answers.read(answer, SchemaFreezeBody.class);
-        session.show(
+        session.printResult(
                 answer,
                 COLUMNS,
                 List.of(
-                        "Frozen: the schema of " + cluster + ", until " + Times.minute(freeze.until()),
+                        "Frozen: the schema of " + cluster + ", until " + TimestampFormatter.formatToMinute(freeze.until()),
                         describeEnforcement(freeze)));
         return 0;
     }
@@ -62,9 +62,9 @@ final class FreezeCommands {
         if (freeze.enforcedAt() != null) {
             return "No permit is open, and every node refuses drops and truncations.";
         }
-        int permits = freeze.openPermits();
-        return permits > 0
-                ? Plurals.format(permits, "permit is", "permits are")
+        int openPermits = freeze.openPermits();
+        return openPermits > 0
+                ? Plurals.format(openPermits, "permit is", "permits are")
                         + " still open. Repeat this command until none is, then start your work."
                 : "No permit is open, but a node does not answer or has no guardrail against drops. Convoy keeps trying.";
     }
@@ -72,20 +72,20 @@ final class FreezeCommands {
     @Command(name = "unfreeze", description = "End an operator's schema freeze early.", mixinStandardHelpOptions = true)
     static int unfreeze(
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name.") String cluster,
-            @Mixin Session session) {
-        ConvoyClient convoy = session.convoy();
-        convoy.delete(path(cluster) + "/schema-freeze");
-        ClusterStatusBody.SchemaChanges changes =
-                convoy.get(path(cluster) + "/status", ClusterStatusBody.class).schemaChanges();
-        session.did(
+            @Mixin CommandSession session) {
+        ConvoyClient client = session.client();
+        client.delete(clusterPath(cluster) + "/schema-freeze");
+        ClusterStatusBody.SchemaChanges schemaChanges =
+                client.get(clusterPath(cluster) + "/status", ClusterStatusBody.class).schemaChanges();
+        session.printActionResult(
                 cluster,
                 "unfrozen",
                 "Unfrozen: " + cluster + ". Schema changes are "
-                        + (changes.allowed() ? "allowed" : "still not allowed: " + changes.reason()));
+                        + (schemaChanges.allowed() ? "allowed" : "still not allowed: " + schemaChanges.reason()));
         return 0;
     }
 
-    private static String path(String cluster) {
-        return "/clusters/" + UrlText.of(cluster);
+    private static String clusterPath(String cluster) {
+        return "/clusters/" + UrlText.encode(cluster);
     }
 }

@@ -6,8 +6,8 @@ import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
 import io.convoy.inventory.model.Plurals;
 import java.time.Clock;
 import java.util.HashMap;
@@ -23,14 +23,14 @@ import picocli.CommandLine.Parameters;
 @Command(name = "holds")
 final class HoldCommands {
 
-    private static final String SCOPE = "program, wave:NAME, region:PROVIDER/REGION, or a cluster's name.";
+    private static final String SCOPE_DESCRIPTION = "program, wave:NAME, region:PROVIDER/REGION, or a cluster's name.";
 
     @Command(
             name = "hold",
             description = "Stop clusters at their next safe point; ./convoy get holds lists all holds.",
             mixinStandardHelpOptions = true)
     static int hold(
-            @Parameters(paramLabel = "SCOPE", description = SCOPE) String scope,
+            @Parameters(paramLabel = "SCOPE", description = SCOPE_DESCRIPTION) String scope,
             @Option(names = "--reason", description = "The reason.", defaultValue = "no reason given") String reason,
             @Option(
                             names = "--until",
@@ -42,46 +42,46 @@ final class HoldCommands {
                     String until,
             @Option(names = "--allow-empty", description = "Set the hold even if it matches no cluster.")
                     boolean allowEmpty,
-            @Mixin Session session) {
-        Map<String, String> order = new HashMap<>(Map.of("reason", reason));
+            @Mixin CommandSession session) {
+        Map<String, String> request = new HashMap<>(Map.of("reason", reason));
         if (until != null) {
-            order.put("until", Until.parse(until, Clock.systemUTC().instant()).toString());
+            request.put("until", EndTimeParser.parse(until, Clock.systemUTC().instant()).toString());
         }
-        JsonNode held = session.convoy().put(path(scope) + (allowEmpty ? "?allowEmpty=true" : ""), order);
-        session.show(held, Listing.HOLDS.columns(), List.of(words(Answers.read(held, HoldView.class))));
+        JsonNode hold = session.client().put(holdPath(scope) + (allowEmpty ? "?allowEmpty=true" : ""), request);
+        session.printResult(hold, Listing.HOLDS.columns(), List.of(describeHold(Answers.read(hold, HoldView.class))));
         return 0;
     }
 
-    private static String words(HoldView hold) {
+    private static String describeHold(HoldView hold) {
         return "Held: " + hold.scope() + ", " + Plurals.format(hold.clusters(), "cluster") + ", "
-                + Times.describeEnd(hold);
+                + TimestampFormatter.describeEnd(hold);
     }
 
     @Command(name = "release", description = "End a hold.", mixinStandardHelpOptions = true)
-    static int release(@Parameters(paramLabel = "SCOPE", description = SCOPE) String scope, @Mixin Session session) {
-        ConvoyClient convoy = session.convoy();
-        String named = named(scope);
-        List<String> standing = convoy.getItems("/holds", HoldView.class).stream()
+    static int release(@Parameters(paramLabel = "SCOPE", description = SCOPE_DESCRIPTION) String scope, @Mixin CommandSession session) {
+        ConvoyClient client = session.client();
+        String qualifiedScope = qualifyScope(scope);
+        List<String> heldScopes = client.getItems("/holds", HoldView.class).stream()
                 .map(HoldView::scope)
                 .toList();
-        convoy.delete(path(scope));
-        boolean stood = standing.stream().anyMatch(named::equalsIgnoreCase);
-        session.did(
-                named,
-                stood ? "released" : "nothing",
-                stood
-                        ? "Released: " + named
-                        : "There was no hold on " + named + "; current holds: "
-                                + (standing.isEmpty() ? "none" : String.join(", ", standing)));
+        client.delete(holdPath(scope));
+        boolean wasHeld = heldScopes.stream().anyMatch(qualifiedScope::equalsIgnoreCase);
+        session.printActionResult(
+                qualifiedScope,
+                wasHeld ? "released" : "nothing",
+                wasHeld
+                        ? "Released: " + qualifiedScope
+                        : "There was no hold on " + qualifiedScope + "; current holds: "
+                                + (heldScopes.isEmpty() ? "none" : String.join(", ", heldScopes)));
         return 0;
     }
 
-    private static String path(String scope) {
-        return "/holds/" + UrlText.of(named(scope));
+    private static String holdPath(String scope) {
+        return "/holds/" + UrlText.encode(qualifyScope(scope));
     }
 
     /** Adds the prefix {@code cluster:} to a scope that is only a name. */
-    private static String named(String scope) {
+    private static String qualifyScope(String scope) {
         return scope.contains(":") || scope.equalsIgnoreCase("program") ? scope : "cluster:" + scope;
     }
 }

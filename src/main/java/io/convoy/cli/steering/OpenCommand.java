@@ -1,7 +1,7 @@
 package io.convoy.cli.steering;
 
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class OpenCommand implements Callable<Integer> {
 
-    private static final int RUN_ID = 36;
+    private static final int RUN_ID_LENGTH = 36;
 
     @Parameters(
             paramLabel = "CLUSTER|CLUSTER/REVISION|RUN",
@@ -31,14 +31,14 @@ final class OpenCommand implements Callable<Integer> {
     String what;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        URI address = session.convoy().address(path());
+        URI address = session.client().resolveUrl(resolveConsolePath());
         session.out().println(address);
         session.out().flush();
-        show(address, System.getenv());
+        openInBrowser(address, System.getenv());
         return 0;
     }
 
@@ -46,24 +46,24 @@ final class OpenCommand implements Callable<Integer> {
      * Returns the path of the console page. It first fetches the resource from the API, so that a wrong name is
      * reported in the terminal instead of the browser.
      */
-    private String path() {
+    private String resolveConsolePath() {
         if (what == null) {
             return "/ui";
         }
-        String path = path(what);
-        session.convoy().get(path);
+        String path = toApiPath(what);
+        session.client().get(path);
         return "/ui" + path;
     }
 
-    private static String path(String what) {
-        if (what.length() == RUN_ID && what.matches("[0-9a-f-]+")) {
-            return "/runs/" + what;
+    private static String toApiPath(String target) {
+        if (target.length() == RUN_ID_LENGTH && target.matches("[0-9a-f-]+")) {
+            return "/runs/" + target;
         }
-        return "/clusters/" + UrlText.of(what.replaceFirst("/", "/plans/"));
+        return "/clusters/" + UrlText.encode(target.replaceFirst("/", "/plans/"));
     }
 
     /** Opens the address in a browser if a desktop is available. Otherwise the operator uses the printed address. */
-    private static void show(URI address, Map<String, String> environment) {
+    private static void openInBrowser(URI address, Map<String, String> environment) {
         boolean mac = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("mac");
         if (!mac && !environment.containsKey("DISPLAY") && !environment.containsKey("WAYLAND_DISPLAY")) {
             return;

@@ -5,7 +5,7 @@ import io.convoy.api.runs.RunDetail;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Session;
+import io.convoy.cli.output.CommandSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ways-out")
 final class OverrideCommands {
 
-    private static final String REASON = "The reason, for the audit record and the evidence.";
+    private static final String REASON_DESCRIPTION = "The reason, for the audit record and the evidence.";
 
     @Command(
             name = "override",
@@ -33,7 +33,7 @@ final class OverrideCommands {
             },
             mixinStandardHelpOptions = true)
     static int override(
-            @Mixin MeantRun run,
+            @Mixin RunSelectionOptions selection,
             @Parameters(index = "1", paramLabel = "STEP", description = "The id of the current step.") String step,
             @Option(
                             names = "--lose",
@@ -41,14 +41,14 @@ final class OverrideCommands {
                             description = "Data that you accept to lose, as the guard names it.")
                     @Nullable
                     List<String> lose,
-            @Option(names = "--reason", required = true, description = REASON) String reason,
-            @Mixin Session session) {
-        JsonNode answer = post(
+            @Option(names = "--reason", required = true, description = REASON_DESCRIPTION) String reason,
+            @Mixin CommandSession session) {
+        JsonNode response = postRunAction(
                 session,
-                run,
-                "steps/" + UrlText.of(step) + "/override",
+                selection,
+                "steps/" + UrlText.encode(step) + "/override",
                 Map.of("reason", reason, "lose", lose == null ? List.of() : lose));
-        return run.told(session, answer, "has its override of " + step, findEnd(answer));
+        return selection.reportOrFollow(session, response, "has its override of " + step, expectedFinalState(response));
     }
 
     @Command(
@@ -56,17 +56,17 @@ final class OverrideCommands {
             description = "Leave named clients, groups or tables out of a run's checks.",
             mixinStandardHelpOptions = true)
     static int waive(
-            @Mixin MeantRun run,
+            @Mixin RunSelectionOptions selection,
             @Parameters(
                             index = "1..*",
                             arity = "1..*",
                             paramLabel = "NAME",
                             description = "As ./convoy explain shows it, for example group:reports.")
                     List<String> names,
-            @Option(names = "--reason", required = true, description = REASON) String reason,
-            @Mixin Session session) {
-        JsonNode answer = post(session, run, "waivers", Map.of("reason", reason, "names", names));
-        return run.told(session, answer, "continues without " + String.join(", ", names), findEnd(answer));
+            @Option(names = "--reason", required = true, description = REASON_DESCRIPTION) String reason,
+            @Mixin CommandSession session) {
+        JsonNode response = postRunAction(session, selection, "waivers", Map.of("reason", reason, "names", names));
+        return selection.reportOrFollow(session, response, "continues without " + String.join(", ", names), expectedFinalState(response));
     }
 
     @Command(
@@ -74,26 +74,26 @@ final class OverrideCommands {
             description = "End a run where it stands, release its leases and list what is left. Nothing is deleted.",
             mixinStandardHelpOptions = true)
     static int abandon(
-            @Mixin MeantRun run,
-            @Option(names = "--reason", required = true, description = REASON) String reason,
-            @Mixin Session session) {
-        JsonNode answer = post(session, run, "abandon", Map.of("reason", reason));
-        RunDetail abandoned = Answers.read(answer, RunDetail.class);
+            @Mixin RunSelectionOptions selection,
+            @Option(names = "--reason", required = true, description = REASON_DESCRIPTION) String reason,
+            @Mixin CommandSession session) {
+        JsonNode response = postRunAction(session, selection, "abandon", Map.of("reason", reason));
+        RunDetail abandoned = Answers.read(response, RunDetail.class);
         List<String> lines =
                 new ArrayList<>(List.of("The run of " + abandoned.summary().cluster() + " is abandoned. It leaves:"));
         abandoned.left().forEach(leftover -> lines.add("  " + leftover.text()));
-        session.show(answer, MeantRun.COLUMNS, lines);
+        session.printResult(response, RunSelectionOptions.COLUMNS, lines);
         return 0;
     }
 
-    private static JsonNode post(Session session, MeantRun run, String action, Map<String, ?> body) {
-        ConvoyClient convoy = session.convoy();
-        return convoy.post("/runs/" + run.find(convoy).summary().id() + "/" + action, body);
+    private static JsonNode postRunAction(CommandSession session, RunSelectionOptions selection, String action, Map<String, ?> body) {
+        ConvoyClient client = session.client();
+        return client.post("/runs/" + selection.findRun(client).summary().id() + "/" + action, body);
     }
 
     /** Returns the final state for which {@code --wait} exits with 0. */
-    private static String findEnd(JsonNode answer) {
-        RunDetail run = Answers.read(answer, RunDetail.class);
+    private static String expectedFinalState(JsonNode response) {
+        RunDetail run = Answers.read(response, RunDetail.class);
         boolean isRollingBack = run.summary().state().equals("ROLLING_BACK")
                 || run.steps().stream()
                         .flatMap(step -> step.attempts().stream())

@@ -13,17 +13,17 @@ public final class SteeringCommands {
      * Adds all commands to the root command. Commands that are declared as methods must be static, because the root
      * command becomes their parent.
      */
-    public static void addTo(CommandLine convoy) {
+    public static void addTo(CommandLine rootCommand) {
         List.of(new TodayCommand(), new OpenCommand(), new WaveCommand(), new ApprovalCommand(), new CalendarCommand())
-                .forEach(convoy::addSubcommand);
+                .forEach(rootCommand::addSubcommand);
         Stream.of(
-                        new RunCommands(),
+                        new RunControlCommands(),
                         new OverrideCommands(),
                         new HoldCommands(),
                         new FreezeCommands(),
-                        new ChoiceCommands())
+                        new SkipAndRetryCommands())
                 .map(CommandLine::new)
                 .flatMap(group -> group.getSubcommands().entrySet().stream())
-                .forEach(command -> convoy.addSubcommand(command.getKey(), command.getValue()));
+                .forEach(command -> rootCommand.addSubcommand(command.getKey(), command.getValue()));
     }
 }

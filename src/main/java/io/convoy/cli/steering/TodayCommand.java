@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.program.AgendaBody;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
 import io.convoy.wave.today.Standings;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,33 +21,33 @@ import picocli.CommandLine.Mixin;
 final class TodayCommand implements Callable<Integer> {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.at("what to do", "/act"),
-            Column.by(
+            Column.fromPointer("what to do", "/act"),
+            Column.computed(
                     "holds up",
                     item -> item.path("heldUp").asInt() == 0
                             ? ""
                             : item.path("heldUp").asText()),
-            Column.at("why", "/why"),
-            Column.by("since", item -> Times.minute(item.path("since"))).onlyWide(),
-            Column.at("command", "/command"));
+            Column.fromPointer("why", "/why"),
+            Column.computed("since", item -> TimestampFormatter.formatToMinute(item.path("since"))).wideOnly(),
+            Column.fromPointer("command", "/command"));
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Override
     public Integer call() {
-        JsonNode answer = session.convoy().get("/today");
+        JsonNode answer = session.client().get("/today");
         AgendaBody agenda = Answers.read(answer, AgendaBody.class);
         Standings counts = agenda.standings();
-        session.say(List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
+        session.printMessages(List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
                 + " are moving, " + counts.trouble() + " in trouble, " + counts.waiting() + " waiting"));
-        session.list(answer.path("items"), COLUMNS);
-        agenda.items().forEach(item -> session.say(instructions(item)));
+        session.printList(answer.path("items"), COLUMNS);
+        agenda.items().forEach(item -> session.printMessages(formatInstructions(item)));
         return 0;
     }
 
     /** Formats an item's instructions for printing below the table, where columns do not wrap them. */
-    private static List<String> instructions(AgendaBody.Item item) {
+    private static List<String> formatInstructions(AgendaBody.Item item) {
         List<String> lines = new ArrayList<>();
         item.instructions().forEach(instruction -> lines.add("  - " + instruction));
         if (!lines.isEmpty()) {

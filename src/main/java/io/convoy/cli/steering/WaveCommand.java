@@ -3,13 +3,13 @@ package io.convoy.cli.steering;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.client.Patience;
+import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.Session;
-import io.convoy.cli.output.Times;
-import io.convoy.cli.output.Watching;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.TimestampFormatter;
+import io.convoy.cli.output.WatchOption;
 import io.convoy.program.decide.WaveState;
 import io.convoy.wave.people.ProgramProgress.WaveSummary;
 import io.convoy.wave.people.WaveCounts;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 final class WaveCommand implements Callable<Integer> {
 
-    enum Act {
+    enum WaveAction {
         LIST,
         START,
         PAUSE,
@@ -50,16 +50,16 @@ final class WaveCommand implements Callable<Integer> {
         }
     }
 
-    static final List<Column> CLUSTERS = List.of(
-            Column.at("cluster", "/cluster"),
-            Column.at("progress", "/progress"),
-            Column.at("waits for", "/waitsFor/reason"),
-            Column.by("until", cluster -> Times.minute(cluster.at("/waitsFor/expectedRelease"))));
+    static final List<Column> CLUSTER_COLUMNS = List.of(
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("progress", "/progress"),
+            Column.fromPointer("waits for", "/waitsFor/reason"),
+            Column.computed("until", cluster -> TimestampFormatter.formatToMinute(cluster.at("/waitsFor/expectedRelease"))));
 
-    private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @Parameters(index = "0", paramLabel = "ACT", description = "${COMPLETION-CANDIDATES}")
-    Act act;
+    WaveAction act;
 
     @Parameters(index = "1", paramLabel = "NAME", arity = "0..1", defaultValue = "")
     String name;
@@ -70,39 +70,39 @@ final class WaveCommand implements Callable<Integer> {
     boolean wait;
 
     @Mixin
-    Watching watching;
+    WatchOption watchOption;
 
     @Mixin
-    Session session;
+    CommandSession session;
 
     @Spec
     CommandSpec spec;
 
     @Override
     public Integer call() {
-        ConvoyClient convoy = session.convoy();
-        String path = "/waves/" + UrlText.of(name);
-        if (act == Act.LIST) {
-            list(convoy, path);
+        ConvoyClient client = session.client();
+        String path = "/waves/" + UrlText.encode(name);
+        if (act == WaveAction.LIST) {
+            printList(client, path);
             return 0;
         }
         if (name.isBlank()) {
             throw new ParameterException(spec.commandLine(), "Name the wave: ./convoy wave list shows them");
         }
-        convoy.post(path + "/" + act, Map.of());
+        client.post(path + "/" + act, Map.of());
         while (true) {
-            JsonNode answer = summary(convoy);
+            JsonNode answer = fetchWaveSummary(client);
             WaveSummary wave = Answers.read(answer, WaveSummary.class);
-            if (!wait || !isUnderWay(wave)) {
-                session.show(answer, Listing.WAVES.columns(), words(wave).toList());
-                return !wait || hasMoved(wave.counts()) ? 0 : 1;
+            if (!wait || !isInProgress(wave)) {
+                session.printResult(answer, Listing.WAVES.columns(), describeWave(wave).toList());
+                return !wait || isFullyMigrated(wave.counts()) ? 0 : 1;
             }
-            Patience.pause(EVERY);
+            Sleeper.sleep(POLL_INTERVAL);
         }
     }
 
-    private JsonNode summary(ConvoyClient convoy) {
-        return convoy.get(Listing.WAVES.path())
+    private JsonNode fetchWaveSummary(ConvoyClient client) {
+        return client.get(Listing.WAVES.path())
                 .path("items")
                 .valueStream()
                 .filter(wave -> Answers.read(wave, WaveSummary.class).name().equals(name))
@@ -111,25 +111,25 @@ final class WaveCommand implements Callable<Integer> {
                         () -> new IllegalStateException("Wave " + name + " was removed from the program meanwhile"));
     }
 
-    private void list(ConvoyClient convoy, String path) {
+    private void printList(ConvoyClient client, String path) {
         if (name.isBlank()) {
-            watching.list(session, () -> convoy.get(Listing.WAVES.path()).path("items"), Listing.WAVES.columns());
+            watchOption.printList(session, () -> client.get(Listing.WAVES.path()).path("items"), Listing.WAVES.columns());
         } else {
-            watching.list(session, () -> convoy.get(path).path("clusters"), CLUSTERS);
+            watchOption.printList(session, () -> client.get(path).path("clusters"), CLUSTER_COLUMNS);
         }
     }
 
-    private static boolean isUnderWay(WaveSummary wave) {
+    private static boolean isInProgress(WaveSummary wave) {
         WaveCounts counts = wave.counts();
         return counts.moving() > counts.needAttention()
                 || (wave.state() == WaveState.STARTED && counts.notStarted() > counts.notApproved());
     }
 
-    private static boolean hasMoved(WaveCounts counts) {
+    private static boolean isFullyMigrated(WaveCounts counts) {
         return counts.succeeded() + counts.skipped() == counts.clusters();
     }
 
-    private static Stream<String> words(WaveSummary wave) {
+    private static Stream<String> describeWave(WaveSummary wave) {
         WaveCounts counts = wave.counts();
         String state = String.format(
                 "Wave %s is %s: of %s clusters %s have moved, %s are moving, %s have not started",

@@ -55,7 +55,7 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
         Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         step.nodes()
                 .forEach(
-                        node -> states.put(node.name(), provisioner.look(NodeOrder.of(context.cluster(), step, node))));
+                        node -> states.put(node.name(), provisioner.readState(NodeOrder.of(context.cluster(), step, node))));
         if (states.values().stream().allMatch(ProvisionState.Absent.class::isInstance)) {
             return Optional.empty();
         }

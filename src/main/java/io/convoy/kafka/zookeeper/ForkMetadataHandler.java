@@ -90,7 +90,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         ForkProgress progress = memory.get().orElse(ForkProgress.NONE);
         List<ForkServer> members = new ArrayList<>();
         for (PlannedServer server : step.servers()) {
-            ProvisionState state = provisioner.look(ForkOrders.buildOrder(context.cluster(), step, server));
+            ProvisionState state = provisioner.readState(ForkOrders.buildOrder(context.cluster(), step, server));
             ForkServer member = new ForkServer(
                     server, readForkState(step, server, state, progress.servers().contains(server.id())));
             members.add(member);

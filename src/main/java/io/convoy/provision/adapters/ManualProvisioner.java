@@ -37,7 +37,7 @@ final class ManualProvisioner implements Provisioner {
 
     /** Probes the node's ports including JMX, because a decommissioned Cassandra node closes all the others. */
     @Override
-    public ProvisionState look(NodeOrder order) {
+    public ProvisionState readState(NodeOrder order) {
         return probePorts(order, probedPorts(order, true));
     }
 
@@ -60,7 +60,7 @@ final class ManualProvisioner implements Provisioner {
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        ProvisionState state = look(order);
+        ProvisionState state = readState(order);
         return state instanceof ProvisionState.Present
                 ? new ActionRequired(
                         "Stop " + order.software() + " on " + describeNode(order)
@@ -72,7 +72,7 @@ final class ManualProvisioner implements Provisioner {
 
     @Override
     public ProvisionState retire(NodeOrder order) {
-        ProvisionState state = look(order);
+        ProvisionState state = readState(order);
         if (state instanceof ProvisionState.Failed) {
             return state;
         }

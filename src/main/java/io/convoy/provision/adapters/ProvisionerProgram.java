@@ -39,7 +39,7 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
     private static final int MAX_CHARACTERS_SHOWN = 2000;
 
     @Override
-    public ProvisionState look(NodeOrder order) {
+    public ProvisionState readState(NodeOrder order) {
         return call("look", OrderDocument.of(order));
     }
 

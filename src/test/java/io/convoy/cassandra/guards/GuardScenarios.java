@@ -237,7 +237,7 @@ public final class GuardScenarios {
                 .as("a node that was shut down cleanly")
                 .contains("Start " + oldNode, "nodetool removenode");
 
-        source.start(source.nodes().get(0));
+        source.startNode(source.nodes().get(0));
         awaitOldNode(true);
         assertThat(listNames(poll(undo, outcome -> outcome.toString().contains("1 row of shop.t"))))
                 .containsExactly("keyspace:shop@dc_new");

@@ -76,7 +76,7 @@ public record MovedTables(MoveRig rig, LabCluster source) {
         LabNode third = source.nodes().get(2);
         third.stop();
         keyspaces.forEach(keyspace -> write(keyspace, 0, STALE_ROWS, 8));
-        source.start(third);
+        source.startNode(third);
         assertThat(rig.ownIds(keyspaces.get(0) + ".t", third.address())).isEmpty();
     }
 

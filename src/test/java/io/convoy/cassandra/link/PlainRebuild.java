@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.lab.nodes.TestLab;
-import io.convoy.lab.servers.CassandraControl;
+import io.convoy.lab.servers.CassandraJmxOperations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,13 +21,13 @@ public record PlainRebuild(MoveRig rig, String keyspace) {
 
     /** Rebuilds one node from the replicas in its own rack, and waits for the end. */
     public void run(String address) {
-        new CassandraControl(address)
+        new CassandraJmxOperations(address)
                 .withStaticReplicaOrder(() -> rig.link().jmxNode(address).call(this::call));
     }
 
     /** Starts a rebuild on one node, and returns while the node is streaming. */
     public Future<Optional<String>> begin(String address) {
-        return new CassandraControl(address).withStaticReplicaOrder(() -> awaitStreaming(address));
+        return new CassandraJmxOperations(address).withStaticReplicaOrder(() -> awaitStreaming(address));
     }
 
     private Future<Optional<String>> awaitStreaming(String address) {

@@ -2,7 +2,7 @@ package io.convoy.cassandra.nodes;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import io.convoy.lab.cassandraclients.ClientRoute;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.TestCql;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class BusyTables implements AutoCloseable {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread client;
 
-    private BusyTables(ClientRoute route) {
+    private BusyTables(CqlClientConfig route) {
         this.client = new Thread(() -> write(route), "busy-tables");
     }
 
@@ -57,7 +57,7 @@ final class BusyTables implements AutoCloseable {
         }
     }
 
-    static BusyTables written(ClientRoute route) {
+    static BusyTables written(CqlClientConfig route) {
         BusyTables tables = new BusyTables(route);
         tables.client.start();
         return tables;
@@ -67,7 +67,7 @@ final class BusyTables implements AutoCloseable {
         return writes.get();
     }
 
-    private void write(ClientRoute route) {
+    private void write(CqlClientConfig route) {
         try (CqlSession session = TestCql.open(route)) {
             while (!stop.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 List<CompletionStage<?>> open = new ArrayList<>();

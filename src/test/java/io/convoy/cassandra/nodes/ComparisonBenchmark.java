@@ -37,21 +37,21 @@ import org.junit.jupiter.api.Test;
 /** Prints how many rows per second of CPU time can be read, and how many can be compared between two datacenters. */
 class ComparisonBenchmark {
 
-    private static final DatacenterLayout OLD = DatacenterLayout.first("pace", "dc_old", "127.11.8", 1);
-    private static final DatacenterLayout NEW = OLD.beside("dc_new", "127.11.9", 1);
+    private static final DatacenterLayout OLD = DatacenterLayout.firstDatacenter("pace", "dc_old", "127.11.8", 1);
+    private static final DatacenterLayout NEW = OLD.additionalDatacenter("dc_new", "127.11.9", 1);
     private static final int PARTITIONS = 2_000;
     private static final int ROWS = 100;
     private static final int ROUNDS = 10;
 
     @Test
     void rowsThatAreReadAndRowsThatAreCompared() {
-        LabCluster source = TestLab.lab().cassandra(OLD.cluster(), OLD.orders());
-        LabCluster target = TestLab.lab().cassandra(NEW.cluster(), NEW.orders());
+        LabCluster source = TestLab.lab().defineCassandraCluster(OLD.cluster(), OLD.orders());
+        LabCluster target = TestLab.lab().defineCassandraCluster(NEW.cluster(), NEW.orders());
         source.start();
-        LabAccounts.create(source, OLD.datacenter());
+        LabAccounts.createRoles(source, OLD.datacenter());
         target.start();
         try (MoveRig rig = new MoveRig(OLD.cluster(), OLD.addresses());
-                CqlSession session = TestCql.open(LabAccounts.operator(OLD.addresses(), OLD.datacenter()))) {
+                CqlSession session = TestCql.open(LabAccounts.operatorLogin(OLD.addresses(), OLD.datacenter()))) {
             rig.complete(
                     new SetReplicationHandler(rig.links()),
                     new SetReplication(

@@ -14,7 +14,7 @@ import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.execution.run.Outcome;
-import io.convoy.lab.cassandraclients.ClientRoute;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
@@ -45,9 +45,9 @@ import org.junit.jupiter.api.Timeout;
 class DatacenterComparisonIT {
 
     private static final HeldMarks MARKS = new HeldMarks();
-    private static final DatacenterLayout OLD = DatacenterLayout.first("twins", "dc_old", "127.11.8", 1)
+    private static final DatacenterLayout OLD = DatacenterLayout.firstDatacenter("twins", "dc_old", "127.11.8", 1)
             .withSettings(Map.of("materialized_views_enabled", "true"));
-    private static final DatacenterLayout NEW = OLD.beside("dc_new", "127.11.9", 1);
+    private static final DatacenterLayout NEW = OLD.additionalDatacenter("dc_new", "127.11.9", 1);
     private static final VerifyDatacenter COMPARISON =
             new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of(BusyTables.KEYSPACE));
 
@@ -58,10 +58,10 @@ class DatacenterComparisonIT {
 
     @BeforeAll
     static void start() {
-        source = TestLab.lab().cassandra(OLD.cluster(), OLD.orders());
+        source = TestLab.lab().defineCassandraCluster(OLD.cluster(), OLD.orders());
         source.start();
-        LabAccounts.create(source, OLD.datacenter());
-        target = TestLab.lab().cassandra(NEW.cluster(), NEW.orders());
+        LabAccounts.createRoles(source, OLD.datacenter());
+        target = TestLab.lab().defineCassandraCluster(NEW.cluster(), NEW.orders());
         target.start();
         rig = new MoveRig(OLD.cluster(), OLD.addresses());
         replicate("system_auth", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
@@ -234,8 +234,8 @@ class DatacenterComparisonIT {
         return new VerifyDatacenterHandler(rig.links(), MARKS);
     }
 
-    private static ClientRoute operator() {
-        return LabAccounts.operator(OLD.addresses(), OLD.datacenter());
+    private static CqlClientConfig operator() {
+        return LabAccounts.operatorLogin(OLD.addresses(), OLD.datacenter());
     }
 
     private static void replicate(String keyspace, Map<String, Integer> factors) {

@@ -52,7 +52,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.hooks.freeze.NodeGuardrails;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.lab.cassandraclients.ClientRoute;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
@@ -134,7 +134,7 @@ class DatacenterMoveIT {
         source = TestLab.source();
         rig = new MoveRig(TestLab.CLUSTER, source.addresses());
         tables = new MovedTables(rig, source);
-        target = TestLab.lab().cassandra(TestLab.CLUSTER, TestLab.inOneRack(NEW, RACK));
+        target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, TestLab.inOneRack(NEW, RACK));
     }
 
     @AfterAll
@@ -259,7 +259,7 @@ class DatacenterMoveIT {
         Map<String, String> stock = new TreeMap<>(ordered.settings());
         stock.keySet().removeAll(List.of("authenticator", "authorizer", "network_authorizer"));
         orders.set(0, withSettings(ordered, stock));
-        TestLab.lab().cassandra(TestLab.CLUSTER, orders).start();
+        TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, orders).start();
         JoinDatacenter join = new JoinDatacenter(NEW, Map.of(RACK, 3));
         rig.complete(new JoinDatacenterHandler(rig.links()), join);
         VerifySettingsHandler handler = new VerifySettingsHandler(rig.links());
@@ -277,7 +277,7 @@ class DatacenterMoveIT {
         corrected.put("max_hint_window", "4h");
         orders.set(0, withSettings(ordered, corrected));
         target.nodes().get(0).stop();
-        target = TestLab.lab().cassandra(TestLab.CLUSTER, orders);
+        target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, orders);
         target.start();
         rig.complete(new JoinDatacenterHandler(rig.links()), join);
         assertThat(rig.complete(handler, verifySettings(true)))
@@ -340,7 +340,7 @@ class DatacenterMoveIT {
                 .connectToAnyNode()
                 .executeSchemaChange("CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
                         + OLD + "'}");
-        ClientRoute billing = new ClientRoute(target.addresses(), NEW, "billing", "monthly");
+        CqlClientConfig billing = new CqlClientConfig(target.addresses(), NEW, "billing", "monthly");
         assertThatThrownBy(() -> TestCql.open(billing).close())
                 .hasStackTraceContaining("do not have access to this datacenter");
         assertThat(new PreflightChecks(TestClusters.POLICY)
@@ -438,7 +438,7 @@ class DatacenterMoveIT {
 
         Outcome waits =
                 rig.goOn(handler, rebuild("bulk"), outcome -> detail(outcome).contains("to come back"));
-        target.start(victim);
+        target.startNode(victim);
         throttle(0);
         Outcome end = rig.goOn(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
 
@@ -459,7 +459,7 @@ class DatacenterMoveIT {
         throttle(0);
 
         Outcome end = rig.goOn(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
-        source.start(victim);
+        source.startNode(victim);
 
         assertThat(end).isInstanceOf(Outcome.Done.class);
         target.addresses()
@@ -670,7 +670,7 @@ class DatacenterMoveIT {
         var handler = ClientProofs.handler(rig, new KnownTools(List.of("reaper"), List.of()));
         ProveNoClients step = new ProveNoClients(NEW, Duration.ofSeconds(1));
         try (CqlSession application =
-                TestCql.open(LabAccounts.application(target.addresses().subList(1, 2), NEW))) {
+                TestCql.open(LabAccounts.applicationLogin(target.addresses().subList(1, 2), NEW))) {
             assertThat(application.isClosed()).isFalse();
             Outcome outcome = rig.until(handler, step, ignored -> true);
 

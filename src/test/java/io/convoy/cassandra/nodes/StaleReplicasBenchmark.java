@@ -38,7 +38,7 @@ class StaleReplicasBenchmark {
             List.of("plain_3", "position_3", "convoy_3", "plain_1", "position_1", "convoy_1");
 
     private final LabCluster source = TestLab.source();
-    private final LabCluster target = TestLab.lab().cassandra(TestLab.CLUSTER, TestLab.inOneRack(NEW, "r3"));
+    private final LabCluster target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, TestLab.inOneRack(NEW, "r3"));
     private final MoveRig rig = new MoveRig(TestLab.CLUSTER, source.addresses());
 
     @Test

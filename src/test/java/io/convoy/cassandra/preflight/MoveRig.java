@@ -26,7 +26,7 @@ import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
-import io.convoy.lab.servers.CassandraControl;
+import io.convoy.lab.servers.CassandraJmxOperations;
 import io.convoy.plan.model.Step;
 import java.time.Duration;
 import java.util.HashSet;
@@ -109,7 +109,7 @@ public final class MoveRig implements AutoCloseable {
      * replicates.
      */
     public Set<Integer> ownIds(String table, String address) {
-        return new CassandraControl(address)
+        return new CassandraJmxOperations(address)
                 .withStaticReplicaOrder(() -> ids(table, address, ConsistencyLevel.LOCAL_ONE));
     }
 

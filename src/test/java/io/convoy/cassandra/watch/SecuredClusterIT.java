@@ -80,9 +80,9 @@ class SecuredClusterIT {
             "relay",
             List.of("bash", "-c", "exec 3<>/dev/tcp/$0/$1; cat <&0 >&3 & exec cat <&3", "{address}", "{port}"));
 
-    private static final DatacenterLayout VAULT = DatacenterLayout.first("vault", "dc_old", "127.13.1", 2);
+    private static final DatacenterLayout VAULT = DatacenterLayout.firstDatacenter("vault", "dc_old", "127.13.1", 2);
     private static final DatacenterLayout ATTIC =
-            DatacenterLayout.first("attic", "dc_old", "127.13.2", 1).withVersion("4.1.10");
+            DatacenterLayout.firstDatacenter("attic", "dc_old", "127.13.2", 1).withVersion("4.1.10");
     private static final Endpoint DOOR = new Endpoint("127.13.1.1", 9042);
     private static final List<LabNode> STARTED = new ArrayList<>();
 
@@ -97,7 +97,7 @@ class SecuredClusterIT {
 
     private static void start(DatacenterLayout layout) {
         DatacenterLayout secured = layout.withSettings(settings());
-        LabCluster cluster = TestLab.lab().cassandra(secured.cluster(), secured.orders());
+        LabCluster cluster = TestLab.lab().defineCassandraCluster(secured.cluster(), secured.orders());
         STARTED.addAll(cluster.nodes());
         cluster.start();
     }
@@ -124,9 +124,9 @@ class SecuredClusterIT {
                 STORES.path("node"),
                 "-Djavax.net.ssl.keyStorePassword",
                 TestStores.PASSWORD,
-                "-D" + LoopbackDaemon.SECURED_PORT,
+                "-D" + LoopbackDaemon.SECURED_PORT_PROPERTY,
                 Integer.toString(JMX_PORT),
-                "-D" + LoopbackDaemon.SECURED_LOGIN,
+                "-D" + LoopbackDaemon.SECURED_LOGIN_PROPERTY,
                 JMX_LOGIN);
     }
 

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.output.AuditVerdict;
+import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.server.ConvoyHome;
-import io.convoy.cli.server.PostgresLeftover;
+import io.convoy.cli.server.PostgresProcesses;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +56,7 @@ class BackupIT {
     @AfterEach
     void stopEverything() throws IOException {
         processes.forEach(BackupIT::stop);
-        PostgresLeftover.endIn(home().resolve("postgresql"));
+        PostgresProcesses.stopIfRunning(home().resolve("postgresql"));
     }
 
     @Test
@@ -96,7 +96,7 @@ class BackupIT {
         convoy.post(runPath("gated") + "/retry", Map.of());
         answerGateAndAwaitSuccess();
         JsonNode verdict = verifyAudit(restoredCheckpoints);
-        assertThat(AuditVerdict.isFine(Answers.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
+        assertThat(AuditVerificationFormatter.isSuccessful(Answers.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
         assertThat(verifyAudit(List.of(laterCheckpoint)).path("intact").asBoolean())
                 .as("a checkpoint from after the backup shows what was lost")
                 .isFalse();
@@ -111,9 +111,9 @@ class BackupIT {
 
     @Test
     void aStoppedHomeOfTheFirstReleaseIsBackedUpWithoutBeingChanged() throws Exception {
-        ConvoyHome home = new ConvoyHome(home()).made();
+        ConvoyHome home = new ConvoyHome(home()).ensureExists();
         try (EmbeddedPostgres firstRelease = EmbeddedPostgres.builder()
-                .setDataDirectory(home.database())
+                .setDataDirectory(home.databaseDirectory())
                 .setCleanDataDirectory(false)
                 .setPGStartupWait(LONGEST_WAIT)
                 .setServerConfig("listen_addresses", "127.0.0.1")
@@ -125,14 +125,14 @@ class BackupIT {
                     .load()
                     .migrate();
         }
-        String accessRules = Files.readString(home.database().resolve("pg_hba.conf"));
+        String accessRules = Files.readString(home.databaseDirectory().resolve("pg_hba.conf"));
         Path file = directory.resolve("first-release.zip");
 
         int exitCode =
                 new CommandLine(new BackupCommand(Map.of("CONVOY_HOME", home().toString()))).execute(file.toString());
 
         assertThat(exitCode).isZero();
-        assertThat(home.database().resolve("pg_hba.conf")).hasContent(accessRules);
+        assertThat(home.databaseDirectory().resolve("pg_hba.conf")).hasContent(accessRules);
         assertThat(home().resolve("scratch")).doesNotExist();
         try (BackupArchive backup = BackupArchive.open(file)) {
             assertThat(backup.manifest().tables()).contains("run", "audit_entry");

@@ -80,7 +80,7 @@ class BackupRefusalsTest {
     @SuppressWarnings("try") // The lock is held, not used.
     void aRunningServerIsRefusedEvenWithReplace() throws Exception {
         Path file = writeBackup(FIRST);
-        try (HomeLock lock = HomeLock.take(home())) {
+        try (HomeLock lock = HomeLock.acquire(home())) {
             assertThatThrownBy(() -> restore(file, "--replace")).hasMessageContaining("A server is running");
         }
     }
@@ -88,13 +88,13 @@ class BackupRefusalsTest {
     @Test
     void anExistingDatabaseOrKeyIsKept() throws Exception {
         Path file = writeBackup(FIRST);
-        Path key = Files.writeString(home().made().directory().resolve("audit.key"), "present key");
+        Path key = Files.writeString(home().ensureExists().directory().resolve("audit.key"), "present key");
         assertThatThrownBy(() -> restore(file))
                 .hasMessageContaining("audit.key exists")
                 .hasMessageContaining("--replace");
         assertThat(key).hasContent("present key");
 
-        Files.createDirectory(home().database());
+        Files.createDirectory(home().databaseDirectory());
         assertThatThrownBy(() -> restore(file)).hasMessageContaining("postgresql exists");
     }
 
@@ -104,7 +104,7 @@ class BackupRefusalsTest {
         BackupCommand backup = CommandLine.populateCommand(new BackupCommand(environment()), file.toString());
         assertThatThrownBy(backup::call).hasMessageContaining("There is no database");
 
-        Files.writeString(Files.createDirectories(home().database()).resolve("PG_VERSION"), "18");
+        Files.writeString(Files.createDirectories(home().databaseDirectory()).resolve("PG_VERSION"), "18");
         assertThatThrownBy(backup::call).hasMessageContaining("never overwrites");
     }
 

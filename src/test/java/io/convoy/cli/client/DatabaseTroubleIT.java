@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.RunId;
-import io.convoy.cli.demo.DemoPlace;
+import io.convoy.cli.demo.DemoDirectory;
 import io.convoy.cli.demo.TestInstance;
 import io.convoy.cli.demo.TestStandby;
 import io.convoy.cli.server.TestPostgres;
@@ -46,8 +46,8 @@ class DatabaseTroubleIT {
     @BeforeAll
     static void startConvoyOnAPair() throws Exception {
         TestLab.rest();
-        DemoPlace place = new DemoPlace(PLACE);
-        place.forgetServer();
+        DemoDirectory place = new DemoDirectory(PLACE);
+        place.deleteServerData();
         primary = new TestPostgres(place);
         standby = new TestStandby(primary, place.home().directory().resolve("standby"));
         world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
@@ -109,7 +109,7 @@ class DatabaseTroubleIT {
             awaitThat("told", () -> told(logged).stream().anyMatch(line -> line.contains(STANDSTILL)));
             Set<String> before = talkers.delivered();
             assertThatThrownBy(() -> convoy.client().put("/holds/program", Map.of("reason", "Nobody can note it.")))
-                    .isInstanceOfSatisfying(ApiRefusal.class, refusal -> assertThat(refusal.status())
+                    .isInstanceOfSatisfying(ApiErrorException.class, refusal -> assertThat(refusal.status())
                             .isEqualTo(503));
 
             assertThat(talkers.delivered()).isEqualTo(before);

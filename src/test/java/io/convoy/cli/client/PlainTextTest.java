@@ -8,12 +8,12 @@ class PlainTextTest {
 
     @Test
     void whatWouldSteerATerminalIsLeftOut() {
-        assertThat(PlainText.of("a\u001b[2Jb\r\u009bc\n\td")).isEqualTo("a[2Jbc\n\td");
+        assertThat(TerminalSanitizer.sanitize("a\u001b[2Jb\r\u009bc\n\td")).isEqualTo("a[2Jbc\n\td");
     }
 
     @Test
     void jsonStaysWhatItWas() {
-        assertThat(PlainText.ofJson("{\"a\": \"\\u001b[31mred\\r \\\\u001b \\n \\u00fc\"}"))
+        assertThat(TerminalSanitizer.sanitizeJson("{\"a\": \"\\u001b[31mred\\r \\\\u001b \\n \\u00fc\"}"))
                 .isEqualTo("{\"a\": \" [31mred  \\\\u001b \\n \\u00fc\"}");
     }
 }

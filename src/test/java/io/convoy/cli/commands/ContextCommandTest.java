@@ -28,7 +28,7 @@ class ContextCommandTest {
 
     @BeforeEach
     void noneIsKnown() {
-        contexts = ServerContexts.of(
+        contexts = ServerContexts.fromEnvironment(
                 Map.of("XDG_CONFIG_HOME", directory.resolve("config").toString()));
     }
 
@@ -41,23 +41,23 @@ class ContextCommandTest {
 
         assertThat(type("list", "-o", "csv"))
                 .contains("production,yes,https://convoy.example.com,env:PRODUCTION", "test,,http://127.0.0.1:8081,");
-        assertThat(contexts.meant(Optional.empty(), NOTHING_SET)).contains("production");
+        assertThat(contexts.resolveContextName(Optional.empty(), NOTHING_SET)).contains("production");
 
         type("remove", "production");
-        assertThat(contexts.meant(Optional.empty(), NOTHING_SET)).isEmpty();
+        assertThat(contexts.resolveContextName(Optional.empty(), NOTHING_SET)).isEmpty();
     }
 
     @Test
     void whatIsSaidNowWinsOverWhatWasChosenBefore() {
         type("add", "production", "--url", "https://convoy.example.com");
 
-        assertThat(contexts.meant(Optional.empty(), Map.of("CONVOY_URL", "http://127.0.0.1:8080")))
+        assertThat(contexts.resolveContextName(Optional.empty(), Map.of("CONVOY_URL", "http://127.0.0.1:8080")))
                 .isEmpty();
-        assertThat(contexts.meant(Optional.empty(), Map.of("CONVOY_PORT", "8090")))
+        assertThat(contexts.resolveContextName(Optional.empty(), Map.of("CONVOY_PORT", "8090")))
                 .isEmpty();
-        assertThat(contexts.meant(Optional.empty(), Map.of("CONVOY_CONTEXT", "test")))
+        assertThat(contexts.resolveContextName(Optional.empty(), Map.of("CONVOY_CONTEXT", "test")))
                 .contains("test");
-        assertThat(contexts.meant(Optional.of("other"), Map.of("CONVOY_URL", "http://127.0.0.1:8080")))
+        assertThat(contexts.resolveContextName(Optional.of("other"), Map.of("CONVOY_URL", "http://127.0.0.1:8080")))
                 .contains("other");
     }
 
@@ -72,17 +72,17 @@ class ContextCommandTest {
         type("add", "production", "--url", "https://convoy.example.com", "--token", "file:" + token);
         assertThat(Files.readString(directory.resolve("config/convoy/contexts.json")))
                 .doesNotContain("cvy_secret");
-        assertThat(contexts.client("production", NOTHING_SET).address("/ui"))
+        assertThat(contexts.createClient("production", NOTHING_SET).resolveUrl("/ui"))
                 .isEqualTo(URI.create("https://convoy.example.com/ui"));
 
         Files.delete(token);
-        assertThatThrownBy(() -> contexts.client("production", NOTHING_SET)).hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> contexts.createClient("production", NOTHING_SET)).hasMessageContaining("cannot be read");
     }
 
     @Test
     void anUnknownNameAndAnAddressWithoutAHostAreRefused() {
         assertThat(type("add", "production", "--url", "convoy.example.com")).contains("is not a server's address");
-        assertThatThrownBy(() -> contexts.client("production", NOTHING_SET))
+        assertThatThrownBy(() -> contexts.createClient("production", NOTHING_SET))
                 .hasMessageContaining("./convoy context add production --url URL");
     }
 

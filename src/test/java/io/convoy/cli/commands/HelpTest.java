@@ -16,7 +16,7 @@ class HelpTest {
         List<String> lines = Shell.typeOnly("--help").out().lines().toList();
 
         assertThat(lines).contains("To start:", "Runs:");
-        assertThat(ConvoyCommand.commandLine().getSubcommands().keySet())
+        assertThat(ConvoyCommand.createCommandLine().getSubcommands().keySet())
                 .allSatisfy(name -> assertThat(lines.stream().filter(line -> line.startsWith("  " + name + " ")))
                         .as(name)
                         .hasSize(1));
@@ -24,7 +24,7 @@ class HelpTest {
 
     @TestFactory
     Stream<DynamicTest> everyCommandSaysWhatItDoes() {
-        return below(ConvoyCommand.commandLine())
+        return below(ConvoyCommand.createCommandLine())
                 .map(command -> DynamicTest.dynamicTest(command.getCommandSpec().qualifiedName(), () -> assertThat(
                                 command.getCommandSpec().usageMessage().description())
                         .isNotEmpty()));

@@ -24,7 +24,7 @@ final class Shell {
     static Answer typeOnly(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = ConvoyCommand.commandLine()
+        int exitCode = ConvoyCommand.createCommandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(words);

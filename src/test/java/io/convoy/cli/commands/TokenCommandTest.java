@@ -25,7 +25,7 @@ class TokenCommandTest {
 
         assertThat(create.matchedPositionalValue(0, "")).isEqualTo("ann");
         assertThat(create.matchedOptionValue("--role", List.of())).isEqualTo(List.of("viewer", "operator@tenant:acme"));
-        assertThat(TokenCommand.end(create.matchedOptionValue("--expires", LocalDate.MIN)))
+        assertThat(TokenCommand.expiryAfter(create.matchedOptionValue("--expires", LocalDate.MIN)))
                 .isEqualTo("2027-07-01T00:00:00Z");
     }
 
@@ -36,7 +36,7 @@ class TokenCommandTest {
     }
 
     private static ParseResult parse(String... words) {
-        ParseResult result = ConvoyCommand.commandLine().parseArgs(words);
+        ParseResult result = ConvoyCommand.createCommandLine().parseArgs(words);
         while (result.hasSubcommand()) {
             result = result.subcommand();
         }

@@ -3,7 +3,7 @@ package io.convoy.cli.demo;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
@@ -68,15 +68,15 @@ final class ClicksAndViews {
     }
 
     private static KafkaLayout layout(String cluster, String datacenter, String block) {
-        return KafkaLayout.first(cluster, datacenter, block, 1)
+        return KafkaLayout.newCluster(cluster, datacenter, block, 1)
                 .withSettings(ALONE)
                 .onZooKeeper(ENSEMBLE.endpoints().get(0) + "/" + cluster);
     }
 
     static ClicksAndViews start() {
-        TestLab.lab().zookeeper(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
-        LabCluster old = TestLab.lab().kafka(OLD.cluster(), OLD.orders());
-        List.of(old, TestLab.lab().kafka(VIEWS.cluster(), VIEWS.orders())).parallelStream()
+        TestLab.lab().defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
+        LabCluster old = TestLab.lab().defineKafkaCluster(OLD.cluster(), OLD.orders());
+        List.of(old, TestLab.lab().defineKafkaCluster(VIEWS.cluster(), VIEWS.orders())).parallelStream()
                 .forEach(LabCluster::start);
         load(VIEWS, "seen");
         return new ClicksAndViews(old);
@@ -106,7 +106,7 @@ final class ClicksAndViews {
     }
 
     private static void load(KafkaLayout layout, String topic) {
-        TopicLoader.load(layout.bootstrapServers(), new TopicOrder(topic, 1, 1, ByteSize.parse("1MiB")));
+        TopicLoader.load(layout.bootstrapServers(), new TopicLoadSpec(topic, 1, 1, ByteSize.parse("1MiB")));
     }
 
     static void discard() {

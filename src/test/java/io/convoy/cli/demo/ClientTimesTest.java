@@ -10,11 +10,11 @@ class ClientTimesTest {
 
     @Test
     void clientsThatLostNothingAndSawNoErrorHaveNobodyToBlame() {
-        ClientTimes times =
+        ClientImpact times =
                 times(0, phase("start", 10, 0, 9), phase("before", 500, 0, 20), phase("rebuild", 900, 0, 81.2));
 
-        assertThat(times.fault()).isEmpty();
-        assertThat(times.pace())
+        assertThat(times.diagnoseFault()).isEmpty();
+        assertThat(times.describeLatency())
                 .isEqualTo(
                         "99 of 100 requests took at most 20 ms before the move, and at most 82 ms in its slowest phase,"
                                 + " rebuild");
@@ -22,27 +22,27 @@ class ClientTimesTest {
 
     @Test
     void whatIsLostIsNeverTheMachinesFault() {
-        assertThat(times(2, phase("before", 100, 90, 5)).fault().orElseThrow())
+        assertThat(times(2, phase("before", 100, 90, 5)).diagnoseFault().orElseThrow())
                 .contains("2 acknowledged")
                 .contains("Convoy");
     }
 
     @Test
     void errorsThatWereThereBeforeTheMoveAreTheMachines() {
-        ClientTimes times = times(0, phase("before", 100, 10, 9_000), phase("rebuild", 1_000, 90, 9_000));
+        ClientImpact times = times(0, phase("before", 100, 10, 9_000), phase("rebuild", 1_000, 90, 9_000));
 
-        assertThat(times.fault().orElseThrow()).contains("this machine is too slow for the clients");
+        assertThat(times.diagnoseFault().orElseThrow()).contains("this machine is too slow for the clients");
     }
 
     @Test
     void errorsThatCameWithTheMoveAreToldApart() {
-        ClientTimes times = times(0, phase("before", 100, 0, 20), phase("rebuild", 1_000, 3, 9_000));
+        ClientImpact times = times(0, phase("before", 100, 0, 20), phase("rebuild", 1_000, 3, 9_000));
 
-        assertThat(times.fault().orElseThrow()).contains("3 requests").contains("more often during the move");
+        assertThat(times.diagnoseFault().orElseThrow()).contains("3 requests").contains("more often during the move");
     }
 
-    private static ClientTimes times(long lost, Phase... phases) {
-        return new ClientTimes("Cassandra", lost, List.of(phases));
+    private static ClientImpact times(long lost, Phase... phases) {
+        return new ClientImpact("Cassandra", lost, List.of(phases));
     }
 
     private static Phase phase(String name, long requests, long errors, double p99) {

@@ -47,8 +47,8 @@ class ConsoleBench {
     void pagesAndTheirNews() throws Exception {
         // As ./convoy up has it.
         System.setProperty("convoy.demo.compiler", "4");
-        new DemoPlace(PLACE).forgetServer();
-        try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE));
+        new DemoDirectory(PLACE).deleteServerData();
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
                 TestInstance convoy = new TestInstance(PLACE.resolve("console"), postgres.environment());
                 Connection database = postgres.connect();
                 Statement statement = database.createStatement()) {
@@ -63,7 +63,7 @@ class ConsoleBench {
                     "/ui",
                     "/ui/runs/" + run,
                     "/ui/runs/" + run + "/replay?event=15000")) {
-                page(client.address(path));
+                page(client.resolveUrl(path));
             }
             news(client);
             idle(convoy, postgres);
@@ -146,7 +146,7 @@ class ConsoleBench {
 
     private Stream<String> live(ConvoyClient client, String known) throws IOException, InterruptedException {
         return http.send(
-                        HttpRequest.newBuilder(client.address("/ui/live"))
+                        HttpRequest.newBuilder(client.resolveUrl("/ui/live"))
                                 .header("Last-Event-ID", known)
                                 .build(),
                         HttpResponse.BodyHandlers.ofLines())

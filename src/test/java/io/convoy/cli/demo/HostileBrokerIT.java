@@ -15,7 +15,7 @@ class HostileBrokerIT {
 
     @Test
     void onlyThatOneRequestFails() {
-        new DemoPlace(PLACE).forgetServer();
+        new DemoDirectory(PLACE).deleteServerData();
         try (HostileServer broker = new HostileServer(HostileServer.Manner.WEB);
                 TestInstance convoy =
                         new TestInstance(PLACE, Map.of("JAVA_TOOL_OPTIONS", "-XX:+ExitOnOutOfMemoryError"))) {

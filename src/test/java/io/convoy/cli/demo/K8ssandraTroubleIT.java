@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
-import io.convoy.lab.kubernetes.KubernetesApi;
-import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +59,7 @@ class K8ssandraTroubleIT {
     void itMovesBackFromTheCutoverWithJmxThroughTheApiServers() throws IOException {
         KubernetesLab servers = rig.shop().kubernetes().servers();
         String forwarded = inventory().replaceFirst("access:\n", "access:\n      jmx: {command: port-forward}\n");
-        rig.convoy().importInventory(rig.shop().completed(forwarded).getBytes(StandardCharsets.UTF_8));
+        rig.convoy().importInventory(rig.shop().completeInventory(forwarded).getBytes(StandardCharsets.UTF_8));
         try (TestKubelet old = new TestKubelet(servers.oldCluster());
                 TestKubelet fresh = new TestKubelet(servers.newCluster())) {
             JsonNode plan = rig.unblockedPlan();
@@ -76,22 +76,22 @@ class K8ssandraTroubleIT {
         TestConvoy convoy = rig.convoy();
         K8ssandraLab kubernetes = rig.shop().kubernetes();
         String standard = inventory().replace("context: new,", "context: new, rebuild: standard,");
-        convoy.importInventory(rig.shop().completed(standard).getBytes(StandardCharsets.UTF_8));
+        convoy.importInventory(rig.shop().completeInventory(standard).getBytes(StandardCharsets.UTF_8));
         String run = rig.begin(rig.unblockedPlan());
 
         convoy.killAt(run, "pause-operators");
         convoy.killAt(run, "apply-cluster");
         isAwayForTwoMinutes(kubernetes.servers().newCluster(), run);
         convoy.awaitBegun(run, "join-datacenter");
-        kubernetes.operators().breakRebuildOf("shop-dc-east2-r1-sts-0");
-        kubernetes.operators().breakRebuildOf("shop-dc-new-r2-sts-0");
+        kubernetes.operators().failNextRebuildOf("shop-dc-east2-r1-sts-0");
+        kubernetes.operators().failNextRebuildOf("shop-dc-new-r2-sts-0");
         // Killed before it has noted the job that fails, Convoy would ask for another one and never hear of the first.
         convoy.awaitFailure(run, "rebuild-pods");
         convoy.killAt(run, "rebuild-pods");
         convoy.killAt(run, "replicate-shop-2");
         convoy.killAt(run, "rebuild-by-operator");
         convoy.awaitBegun(run, "gate");
-        somebodyScalesAnOperatorUp(kubernetes.old(), run);
+        somebodyScalesAnOperatorUp(kubernetes.oldApi(), run);
         rig.users().cutOver();
         assertThat(convoy.finishKilledInEachPhase(run, Map.of())).contains("cutover", "retirement");
 
@@ -103,7 +103,7 @@ class K8ssandraTroubleIT {
                 .contains("The Helm release k8ssandra-operator/k8ssandra-operator is left");
     }
 
-    private static void isAwayForTwoMinutes(KubernetesCluster cluster, String run) {
+    private static void isAwayForTwoMinutes(LabKubernetesCluster cluster, String run) {
         cluster.stop();
         await().atMost(Duration.ofMinutes(5))
                 .during(Duration.ofMinutes(2))
@@ -116,10 +116,10 @@ class K8ssandraTroubleIT {
     }
 
     /** Whichever looks first tells of it: the monitor in the log, or the run, which then asks for a person. */
-    private static void somebodyScalesAnOperatorUp(KubernetesApi old, String run) {
+    private static void somebodyScalesAnOperatorUp(LabKubernetesClient old, String run) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("spec").put("replicas", 1);
-        old.merge(ResourceKind.DEPLOYMENT.at("k8ssandra-operator", "k8ssandra-operator-cass-operator"), change);
+        old.mergePatch(LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator-cass-operator"), change);
 
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
             assertThat(rig.oldOperators()).containsOnly(0);

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1800)
 class KafkaStrategiesIT {
 
-    private static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
+    private static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
     private static final KafkaLayout OLD =
-            KafkaLayout.first("trips", "old", "127.33.1", 1).withSettings(ClicksAndViews.ALONE);
+            KafkaLayout.newCluster("trips", "old", "127.33.1", 1).withSettings(ClicksAndViews.ALONE);
     private static final String BEFORE = OLD.bootstrapServers();
     private static final String AFTER = "127.33.2.1:9092";
     private static final String SUPERUSER = "super:never-to-be-seen";
@@ -54,7 +54,7 @@ class KafkaStrategiesIT {
     void startConvoy() {
         TestLab.rest();
         discard();
-        PLACE.forgetServer();
+        PLACE.deleteServerData();
         convoy = new TestConvoy(PLACE, OLD.cluster(), Map.of("TRIPS_ZOOKEEPER", SUPERUSER));
     }
 
@@ -131,7 +131,7 @@ class KafkaStrategiesIT {
                         "true",
                         "DigestAuthenticationProvider.superDigest",
                         DigestAuthenticationProvider.generateDigest(SUPERUSER)));
-        TestLab.lab().zookeeper(ensemble.cluster(), ensemble.orders()).start();
+        TestLab.lab().defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders()).start();
         start(
                 OLD.onZooKeeper(ensemble.endpoints().get(0) + "/trips"),
                 "{mode: zookeeper, chroot: /trips, credentials: 'env:TRIPS_ZOOKEEPER', servers: " + ensemble.endpoints()
@@ -162,13 +162,13 @@ class KafkaStrategiesIT {
         try (KafkaWitness witness = KafkaWitness.start(BEFORE, 20)) {
             assertThat(move(Map.of("point-of-no-return", () -> witness.cutOver(AFTER))))
                     .contains("provision", "partitions", "cutover", "retirement");
-            KafkaWitnessReport report = witness.report();
-            assertThat(report.flawless()).as(report.text()).isTrue();
+            KafkaWitnessReport report = witness.stopAndReport();
+            assertThat(report.flawless()).as(report.describe()).isTrue();
         }
     }
 
     private void start(KafkaLayout source, String metadata, String target) {
-        TestLab.lab().kafka(source.cluster(), source.orders()).start();
+        TestLab.lab().defineKafkaCluster(source.cluster(), source.orders()).start();
         KafkaWitness.createTopic(BEFORE, 2);
         convoy.importInventory(INVENTORY
                 .formatted(source.brokers().version(), metadata, target)

@@ -60,8 +60,8 @@ class KillMatrixIT {
     @BeforeAll
     static void startTwoConvoys() throws Exception {
         TestLab.rest();
-        new DemoPlace(PLACE).forgetServer();
-        postgres = new TestPostgres(new DemoPlace(PLACE));
+        new DemoDirectory(PLACE).deleteServerData();
+        postgres = new TestPostgres(new DemoDirectory(PLACE));
         world = new KillWorld(java.nio.file.Files.createTempDirectory(PLACE, "world"));
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.putAll(world.environment());

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ByteSize;
-import io.convoy.cli.client.ApiRefusal;
+import io.convoy.cli.client.ApiErrorException;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
@@ -77,7 +77,7 @@ class KilledConvoyIT {
         await().atMost(Duration.ofMinutes(3)).until(convoy::explanation, reason -> reason.contains("sudden"));
         assertThat(convoy.client().get("/runs").path("items")).isEmpty();
         assertThatThrownBy(() -> convoy.approve(plan))
-                .isInstanceOf(ApiRefusal.class)
+                .isInstanceOf(ApiErrorException.class)
                 .hasMessageContaining("sudden");
         convoy.client().post("/waves/pilot/pause", Map.of());
         execute("DROP KEYSPACE sudden");
@@ -88,7 +88,7 @@ class KilledConvoyIT {
     void convoyIsKilledInARebuildAndTheMigrationIsRolledBack() {
         JsonNode before = rig.unblockedPlan();
         convoy.approve(before);
-        TestJmx.throttleStreams(DemoSource.oldAddresses(), 1);
+        TestJmx.throttleStreams(OrdersDemoCluster.oldAddresses(), 1);
         convoy.startWave("pilot");
         String run = convoy.run(1);
         convoy.awaitStep(run, "rebuild-datacenter", KilledConvoyIT::streams);
@@ -97,7 +97,7 @@ class KilledConvoyIT {
         assertThat(allowedToDrop()).as("the frozen cluster, without Convoy").isFalse();
         convoy.startAgain();
         permits.freeze();
-        TestJmx.throttleStreams(DemoSource.oldAddresses(), 0);
+        TestJmx.throttleStreams(OrdersDemoCluster.oldAddresses(), 0);
         convoy.awaitBegun(run, "verify-datacenter");
         convoy.client().post("/runs/" + run + "/pause", Map.of());
         convoy.awaitEnd(run);
@@ -125,7 +125,7 @@ class KilledConvoyIT {
 
         JsonNode end = convoy.awaitEnd(run);
         assertThat(end.path("state").asText()).isEqualTo("ROLLED_BACK");
-        assertThat(SourceFacts.changed(before, rig.unblockedPlan())).isEmpty();
+        assertThat(SourceFacts.findChangedFacts(before, rig.unblockedPlan())).isEmpty();
         await().atMost(Duration.ofMinutes(3)).until(convoy::schemaChangesAllowed);
         assertThat(allowedToDrop()).isTrue();
         assertThat(eachStepWasDoneAtMostOnce(end)).isTrue();
@@ -172,11 +172,11 @@ class KilledConvoyIT {
     @Order(6)
     void aBootstrapThatConvoyDidNotStartRefusesPermitsAndRenewals() {
         permits.aBootstrapThatConvoyDidNotStartRefusesPermits(
-                presentNodes(), hasMoved ? DemoSource.NEW : DemoSource.OLD);
+                presentNodes(), hasMoved ? OrdersDemoCluster.TARGET_DATACENTER : OrdersDemoCluster.SOURCE_DATACENTER);
     }
 
     private static List<String> presentNodes() {
-        return hasMoved ? DemoSource.newAddresses() : DemoSource.oldAddresses();
+        return hasMoved ? OrdersDemoCluster.newAddresses() : OrdersDemoCluster.oldAddresses();
     }
 
     private static boolean streams(JsonNode step) {
@@ -200,7 +200,7 @@ class KilledConvoyIT {
     /** Asks the cluster, not Convoy: whether an application may drop a table. */
     private static boolean allowedToDrop() {
         String table = "scratch.asked_" + System.nanoTime();
-        try (CqlSession session = TestCql.open(DemoSource.clientOfOld())) {
+        try (CqlSession session = TestCql.open(OrdersDemoCluster.sourceClientRoute())) {
             session.execute("CREATE TABLE " + table + " (id int PRIMARY KEY)");
             session.execute("DROP TABLE " + table);
             return true;
@@ -211,7 +211,7 @@ class KilledConvoyIT {
     }
 
     private static void execute(String statement) {
-        try (CqlSession session = TestCql.open(LabAccounts.operator(DemoSource.oldAddresses(), DemoSource.OLD))) {
+        try (CqlSession session = TestCql.open(LabAccounts.operatorLogin(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER))) {
             session.execute(statement);
         }
     }

@@ -8,7 +8,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.lab.kafkaclients.KafkaTools;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.TestKafka;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 class KilledConvoyKafkaIT {
 
     // The server's lab is the test's, target/lab.
-    private static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
+    private static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
     private static final String BEFORE = TestKafka.SOURCE.bootstrapServers();
 
     private static TestConvoy convoy;
@@ -40,9 +40,9 @@ class KilledConvoyKafkaIT {
         TestLab.rest();
         TestKafka.discard();
         TestKafka.staticSource();
-        TopicLoader.load(BEFORE, new TopicOrder("load", 2, 6, ByteSize.parse("24MiB")));
+        TopicLoader.load(BEFORE, new TopicLoadSpec("load", 2, 6, ByteSize.parse("24MiB")));
         KafkaWitness.createTopic(BEFORE, 3);
-        PLACE.forgetServer();
+        PLACE.deleteServerData();
         convoy = new TestConvoy(PLACE, TestKafka.SOURCE.cluster(), Map.of());
         convoy.importInventory(Path.of("inventory", "demo-kafka.yaml"));
         witness = KafkaWitness.start(BEFORE, 50);
@@ -82,12 +82,12 @@ class KilledConvoyKafkaIT {
                 .untilAsserted(() -> assertThat(TestConvoy.items(convoy.status().path("nodes"))
                                 .map(node -> node.path("lifecycle").asText()))
                         .containsExactlyInAnyOrder("DELETED", "DELETED", "DELETED", "RUNNING", "RUNNING", "RUNNING"));
-        KafkaTools tools = KafkaTools.of(KafkaLayout.USUAL_VERSION, TestKafka.DESTINATION.bootstrapServers());
-        assertThat(tools.objections(List.of(4, 5, 6))).isEmpty();
-        assertThat(tools.quorum()).isEqualTo("4,5,6");
+        KafkaTools tools = KafkaTools.of(KafkaLayout.DEFAULT_VERSION, TestKafka.DESTINATION.bootstrapServers());
+        assertThat(tools.findMigrationLeftovers(List.of(4, 5, 6))).isEmpty();
+        assertThat(tools.listQuorumVoters()).isEqualTo("4,5,6");
         WitnessedRecords.areFlawless(witness);
         PageCheck.all(
-                convoy.client().address("/"),
+                convoy.client().resolveUrl("/"),
                 Map.of(
                         "real-plan",
                         "/ui/clusters/payments/plans/latest",

@@ -29,8 +29,8 @@ class LongPollBench {
     void tenThousandWait() throws Exception {
         // As ./convoy up has it.
         System.setProperty("convoy.demo.compiler", "4");
-        new DemoPlace(PLACE).forgetServer();
-        try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE));
+        new DemoDirectory(PLACE).deleteServerData();
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
                 TestInstance convoy = new TestInstance(PLACE.resolve("polled"), postgres.environment());
                 Connection database = postgres.connect();
                 Statement statement = database.createStatement()) {

@@ -67,17 +67,17 @@ class OpenClusterIT {
                   datacenters: [{name: new, replaces: old, nodes: [{name: new-1, address: 127.1.10.1, rack: r1}]}]
             """;
 
-    private final DemoPlace place =
-            new DemoPlace(Path.of("target", "open-cluster").toAbsolutePath());
+    private final DemoDirectory place =
+            new DemoDirectory(Path.of("target", "open-cluster").toAbsolutePath());
 
     @Test
     void itMovesWithoutCredentialsAndKeepsItsSettings() {
         TestLab.rest();
-        place.forgetServer();
-        try (Lab lab = Lab.open(LabHome.standard(), place.lab())) {
-            lab.clear();
-            lab.directory().configure(CLUSTER, LabCluster.NEVER_KILLED);
-            lab.cassandra(CLUSTER, List.of(source())).start();
+        place.deleteServerData();
+        try (Lab lab = Lab.open(LabHome.standard(), place.labDirectory())) {
+            lab.deleteAllNodes();
+            lab.directory().setMachineImage(CLUSTER, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
+            lab.defineCassandraCluster(CLUSTER, List.of(source())).start();
             Map<String, String> before;
             try (CqlSession client = connect(OLD, 9142, "old")) {
                 client.execute(

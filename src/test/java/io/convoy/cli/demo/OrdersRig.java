@@ -29,24 +29,24 @@ import java.util.concurrent.CompletableFuture;
  * Runs the real Cassandra cluster of {@code inventory/demo.yaml}, a Convoy server, and clients that write, read and
  * drop tables.
  */
-record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements AutoCloseable {
+record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) implements AutoCloseable {
 
     static OrdersRig start(String directory, ByteSize data) throws IOException {
-        DemoPlace place = new DemoPlace(Path.of("target", directory).toAbsolutePath());
+        DemoDirectory place = new DemoDirectory(Path.of("target", directory).toAbsolutePath());
         TestLab.rest();
-        place.forgetServer();
-        Lab lab = Lab.open(LabHome.standard(), place.lab());
-        lab.clear();
-        DemoSource source = new DemoSource(lab);
+        place.deleteServerData();
+        Lab lab = Lab.open(LabHome.standard(), place.labDirectory());
+        lab.deleteAllNodes();
+        OrdersDemoCluster source = new OrdersDemoCluster(lab);
         CompletableFuture<TestConvoy> starting = CompletableFuture.supplyAsync(() -> new TestConvoy(
                 place,
-                DemoSource.CLUSTER,
-                Map.of("ORDERS_CQL", DemoSource.operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", "only-for-this-test")));
+                OrdersDemoCluster.CLUSTER,
+                Map.of("ORDERS_CQL", OrdersDemoCluster.operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", "only-for-this-test")));
         source.start();
-        source.fill(data);
+        source.loadData(data);
         TestConvoy convoy = starting.join();
         convoy.importInventory(Path.of("inventory", "demo.yaml"));
-        return new OrdersRig(lab, convoy, DemoSource.clients(convoy.client()));
+        return new OrdersRig(lab, convoy, OrdersDemoCluster.startClients(convoy.client()));
     }
 
     /**
@@ -58,17 +58,17 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
         assertThat(acknowledged.cardinality()).isPositive();
         // The newest rows may still be on their way to the other datacenter. Reading one node's copy repairs nothing.
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> assertThat(
-                        clients.witness().countMissingByNode(DemoSource.clientOfNew(), acknowledged))
-                .containsOnlyKeys(DemoSource.newAddresses())
+                        clients.witness().countMissingByNode(OrdersDemoCluster.targetClientRoute(), acknowledged))
+                .containsOnlyKeys(OrdersDemoCluster.newAddresses())
                 .allSatisfy((node, missing) -> assertThat(missing).as(node).isZero()));
-        assertThat(readLoadedIds(DemoSource.newAddresses(), DemoSource.NEW))
+        assertThat(readLoadedIds(OrdersDemoCluster.newAddresses(), OrdersDemoCluster.TARGET_DATACENTER))
                 .isNotEmpty()
-                .isEqualTo(readLoadedIds(DemoSource.oldAddresses(), DemoSource.OLD));
+                .isEqualTo(readLoadedIds(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER));
     }
 
     private static Set<String> readLoadedIds(List<String> nodes, String datacenter) {
         Set<String> ids = new HashSet<>();
-        try (CqlSession session = TestCql.open(LabAccounts.operator(nodes, datacenter))) {
+        try (CqlSession session = TestCql.open(LabAccounts.operatorLogin(nodes, datacenter))) {
             for (String keyspace : List.of("orders", "archive")) {
                 session.execute(SimpleStatement.newInstance("SELECT id FROM " + keyspace + ".data")
                                 .setPageSize(200)
@@ -93,7 +93,7 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
     }
 
     void nothingWasLostAndNobodyWasRefused() {
-        nothingWasLostAndNobodyWasRefused(DemoSource.newAddresses());
+        nothingWasLostAndNobodyWasRefused(OrdersDemoCluster.newAddresses());
     }
 
     /**
@@ -102,16 +102,16 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
      * @param nodes the nodes of the datacenter that the clients use now
      */
     void nothingWasLostAndNobodyWasRefused(List<String> nodes) {
-        WitnessReport report = clients.witnessReport(nodes);
-        DropReport drops = clients.drops();
+        WitnessReport report = clients.stopAndVerify(nodes);
+        DropReport drops = clients.dropReport();
 
         assertThat(report.acknowledged()).isPositive();
         assertThat(report.lost() + report.unreadable() + report.missedReads()).isZero();
         assertThat(report.missingByNode())
                 .containsOnlyKeys(nodes)
                 .allSatisfy((node, missing) -> assertThat(missing).as(node).isZero());
-        assertThat(drops.done()).as(drops.text()).isPositive();
-        assertThat(drops.failures()).as(drops.text()).isZero();
+        assertThat(drops.done()).as(drops.describe()).isPositive();
+        assertThat(drops.failures()).as(drops.describe()).isZero();
     }
 
     @Override

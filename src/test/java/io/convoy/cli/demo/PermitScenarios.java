@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.cli.client.ApiRefusal;
+import io.convoy.cli.client.ApiErrorException;
 import io.convoy.lab.cassandraclients.TestJmx;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.servers.TestClusterSettings;
@@ -20,7 +20,7 @@ import java.util.Optional;
 final class PermitScenarios {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final String CLUSTER = "/clusters/" + DemoSource.CLUSTER;
+    private static final String CLUSTER = "/clusters/" + OrdersDemoCluster.CLUSTER;
     private static final Map<String, String> REQUEST = Map.of("ttl", "20m", "purpose", "a slow job");
 
     private final OrdersRig rig;
@@ -34,7 +34,7 @@ final class PermitScenarios {
     /** Acquires a permit, and returns its API path. */
     String takePermit() {
         JsonNode permit = await().atMost(PATIENCE)
-                .ignoreException(ApiRefusal.class)
+                .ignoreException(ApiErrorException.class)
                 .until(() -> convoy.client().post(CLUSTER + "/schema-permits", REQUEST), JsonNode::isObject);
         return CLUSTER + "/schema-permits/" + permit.path("id").asText();
     }
@@ -89,16 +89,16 @@ final class PermitScenarios {
     void aBootstrapThatConvoyDidNotStartRefusesPermits(List<String> seeds, String datacenter) {
         String permit = takePermit();
         String address = seeds.get(0).replaceFirst("\\d+$", "9");
-        Map<String, String> settings = TestClusterSettings.of(DemoSource.CLUSTER.value(), seeds);
+        Map<String, String> settings = TestClusterSettings.of(OrdersDemoCluster.CLUSTER.value(), seeds);
         settings.put("auto_bootstrap", "true");
         settings.put("-Dcassandra.write_survey", "true");
         NodeOrder order = new NodeOrder(
-                DemoSource.CLUSTER,
+                OrdersDemoCluster.CLUSTER,
                 "uninvited",
                 new NodeOrder.Placement(datacenter, "r1", Optional.empty()),
                 Optional.of(address),
                 "cassandra",
-                LabCluster.USUAL_VERSION,
+                LabCluster.DEFAULT_VERSION,
                 settings);
 
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {

@@ -53,16 +53,16 @@ class RefillBench {
     }
 
     private static void measure(int instances, Consumer<List<TestInstance>> trouble) throws Exception {
-        new DemoPlace(PLACE).forgetServer();
+        new DemoDirectory(PLACE).deleteServerData();
         List<TestInstance> started = new ArrayList<>();
-        try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE))) {
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE))) {
             for (int number = 0; number < instances; number++) {
                 started.add(new TestInstance(PLACE.resolve("refill-" + number), postgres.environment()));
             }
             ConvoyClient convoy = started.get(0).client();
             convoy.postBytes(
                     "/inventory/imports?format=yaml&dryRun=false", inventory().getBytes(StandardCharsets.UTF_8));
-            DemoNeighbours clusters = DemoNeighbours.approved(convoy);
+            SimulatedDemoClusters clusters = SimulatedDemoClusters.planAndApprove(convoy);
             convoy.put(
                     "/program",
                     Map.of(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.RunId;
-import io.convoy.cli.client.ApiRefusal;
+import io.convoy.cli.client.ApiErrorException;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.KillCell;
 import io.convoy.cli.client.KillKind;
@@ -41,8 +41,8 @@ class ReplicasIT {
 
     @Test
     void noStepIsRepeatedAndNoRequestFailsThatIsTriedOnceMore() throws Exception {
-        new DemoPlace(PLACE).forgetServer();
-        try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE));
+        new DemoDirectory(PLACE).deleteServerData();
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
                 KillWorld world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
                 TestInstance one = replica("one", postgres, world);
                 TestInstance other = replica("other", postgres, world);
@@ -75,8 +75,8 @@ class ReplicasIT {
     @Test
     @EnabledIfSystemProperty(named = "convoy.older.jar", matches = ".+")
     void aNewInstanceWaitsForAnOlderOneAndThenContinuesItsRuns() throws Exception {
-        new DemoPlace(PLACE).forgetServer();
-        try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE));
+        new DemoDirectory(PLACE).deleteServerData();
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
                 KillWorld world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
                 TestInstance older = replica("older", postgres, world);
                 KillRuns runs = new KillRuns(postgres)) {
@@ -117,7 +117,7 @@ class ReplicasIT {
 
     private static TestInstance replica(String name, TestPostgres postgres, KillWorld world) {
         return new TestInstance(
-                Path.of(System.getProperty("convoy.older.jar", DemoServer.jar().toString())),
+                Path.of(System.getProperty("convoy.older.jar", DemoServer.findApplicationJar().toString())),
                 PLACE.resolve(name),
                 environment(postgres, world));
     }
@@ -135,7 +135,7 @@ class ReplicasIT {
     private static void ask(ConvoyClient first, ConvoyClient second) {
         try {
             first.get(BenchPollers.STATUS);
-        } catch (ApiRefusal | UncheckedIOException e) {
+        } catch (ApiErrorException | UncheckedIOException e) {
             second.get(BenchPollers.STATUS);
         }
     }

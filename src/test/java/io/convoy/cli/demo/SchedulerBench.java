@@ -63,8 +63,8 @@ class SchedulerBench {
 
     @BeforeEach
     void startPostgresAndReceiver() throws Exception {
-        new DemoPlace(DIRECTORY).forgetServer();
-        postgres = new TestPostgres(new DemoPlace(DIRECTORY));
+        new DemoDirectory(DIRECTORY).deleteServerData();
+        postgres = new TestPostgres(new DemoDirectory(DIRECTORY));
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 200);
         receiver.createContext("/", this::answer);
         receiver.start();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class SharedZooKeeperIT {
 
-    private static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
+    private static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
 
     private static TestConvoy convoy;
     private static KafkaWitness witness;
@@ -34,7 +34,7 @@ class SharedZooKeeperIT {
         ClicksAndViews.discard();
         clusters = ClicksAndViews.start();
         KafkaWitness.createTopic(ClicksAndViews.before(), 1);
-        PLACE.forgetServer();
+        PLACE.deleteServerData();
         convoy = new TestConvoy(PLACE, ClicksAndViews.CLICKS, Map.of());
         convoy.importInventory(ClicksAndViews.inventory());
         witness = KafkaWitness.start(ClicksAndViews.before(), 50);
@@ -69,8 +69,8 @@ class SharedZooKeeperIT {
         assertThat(evidence(end, "clean-metadata")).anyMatch(line -> line.contains("The two ensembles are separate"));
         assertThat(convoy.auditIsIntact()).isTrue();
         clusters.useBoth();
-        KafkaWitnessReport report = witness.report();
-        assertThat(report.flawless()).as(report.text()).isTrue();
+        KafkaWitnessReport report = witness.stopAndReport();
+        assertThat(report.flawless()).as(report.describe()).isTrue();
     }
 
     private static List<String> evidence(JsonNode run, String kind) {

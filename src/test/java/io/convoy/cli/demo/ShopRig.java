@@ -11,8 +11,8 @@ import io.convoy.base.ByteSize;
 import io.convoy.cli.output.RunView;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
-import io.convoy.lab.cassandraclients.LoadOrder;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestKafka;
 import io.convoy.lab.nodes.TestLab;
@@ -30,35 +30,35 @@ import java.util.stream.Collectors;
  * Runs the K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, with its clients
  * and a Convoy server.
  */
-record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements AutoCloseable {
+record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload users) implements AutoCloseable {
 
-    static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
+    static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
     static final Duration LONGEST = Duration.ofMinutes(15);
 
     /** Starts the rig. If the API server is not installed, it fails with instructions for installing it. */
     static ShopRig start(List<String> datacenters, String inventory) throws IOException {
         TestLab.rest();
         TestKafka.discard();
-        PLACE.forgetServer();
-        DemoShop shop = new DemoShop(TestLab.lab(), PLACE, datacenters);
+        PLACE.deleteServerData();
+        K8ssandraDemoCluster shop = new K8ssandraDemoCluster(TestLab.lab(), PLACE, datacenters);
         CompletableFuture<TestConvoy> starting =
-                CompletableFuture.supplyAsync(() -> new TestConvoy(PLACE, DemoShop.CLUSTER, shop.secrets()));
+                CompletableFuture.supplyAsync(() -> new TestConvoy(PLACE, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
         shop.start();
-        shop.fill(ByteSize.parse("8MiB"));
+        shop.loadData(ByteSize.parse("8MiB"));
         addReaper(shop, datacenters);
         TestConvoy convoy = starting.join();
-        convoy.importInventory(shop.completed(inventory).getBytes(StandardCharsets.UTF_8));
-        return new ShopRig(shop, convoy, shop.use(convoy.client()));
+        convoy.importInventory(shop.completeInventory(inventory).getBytes(StandardCharsets.UTF_8));
+        return new ShopRig(shop, convoy, shop.startWorkload(convoy.client()));
     }
 
     /** Adds Reaper, whose keyspace is one more for which the Kubernetes operators manage the replication. */
-    private static void addReaper(DemoShop shop, List<String> datacenters) {
+    private static void addReaper(K8ssandraDemoCluster shop, List<String> datacenters) {
         Map<String, Integer> everywhere = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
         KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", everywhere);
-        DataLoader.load(shop.operator(), new LoadOrder(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
+        DataLoader.load(shop.operatorRoute(), new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.withObject("/spec/reaper");
-        shop.kubernetes().old().merge(ResourceKind.K8SSANDRA_CLUSTER.at("shop", "shop"), change);
+        shop.kubernetes().oldApi().mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath("shop", "shop"), change);
     }
 
     static String inventory() throws IOException {
@@ -76,7 +76,7 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
     /** Approves the plan, starts a wave, and returns the id of the new run. */
     String begin(JsonNode plan) {
         int number = convoy.client()
-                        .get("/runs?cluster=" + DemoShop.CLUSTER)
+                        .get("/runs?cluster=" + K8ssandraDemoCluster.CLUSTER)
                         .path("items")
                         .size()
                 + 1;
@@ -92,24 +92,24 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
     void endsAsItBegan(JsonNode plan) {
         follow(true, "ROLLED_BACK");
         assertThat(oldOperators()).containsOnly(1);
-        assertThat(shop.kubernetes().leftOnTheNewSide()).isEmpty();
+        assertThat(shop.kubernetes().listNewSideResources()).isEmpty();
         // The old Kubernetes operators restore the replication of Cassandra's system keyspaces.
-        await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.changed(plan, convoy.plan()), List::isEmpty);
+        await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.findChangedFacts(plan, convoy.plan()), List::isEmpty);
     }
 
     void endsOnTheNewSide() {
         follow(false, "SUCCEEDED");
-        assertThat(shop.independentLook(false)).isEmpty();
+        assertThat(shop.verifyIndependently(false)).isEmpty();
         assertThat(oldOperators()).containsOnly(1);
-        assertThat(users.verdict(false).fault()).isEmpty();
+        assertThat(users.verifyAndReport(false).fault()).isEmpty();
         assertThat(convoy.auditIsIntact()).isTrue();
     }
 
     private void follow(boolean rollBack, String state) {
-        DemoRun run = new DemoRun(convoy.client(), DemoShop.CLUSTER.value(), users, rollBack);
+        DemoRunDriver run = new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), users, rollBack);
         RunDetail end = await().atMost(LONGEST)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> run.look(false), seen -> seen.filter(RunView::isStopped)
+                .until(() -> run.poll(false), seen -> seen.filter(RunView::isStopped)
                         .isPresent())
                 .orElseThrow();
         assertThat(end.summary().state()).as(end.summary().reason()).isEqualTo(state);
@@ -117,7 +117,7 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
 
     /** Returns the replica count of each operator deployment in the old Kubernetes cluster. */
     List<Integer> oldOperators() {
-        return shop.kubernetes().old().list(ResourceKind.DEPLOYMENT.everywhere()).stream()
+        return shop.kubernetes().oldApi().list(LabResourceKind.DEPLOYMENT.collectionPath()).stream()
                 .map(operator -> operator.at("/spec/replicas").asInt())
                 .toList();
     }
@@ -128,7 +128,7 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
         convoy.close();
         shop.close();
         TestLab.lab().directory().nodes().stream()
-                .filter(node -> node.description().cluster().equals(DemoShop.CLUSTER.value()))
+                .filter(node -> node.description().cluster().equals(K8ssandraDemoCluster.CLUSTER.value()))
                 .forEach(LabNode::retire);
     }
 }

@@ -9,7 +9,7 @@ import io.convoy.api.runs.RunDetail;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.output.AuditVerdict;
+import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.output.RunView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,13 +31,13 @@ final class TestConvoy implements AutoCloseable {
 
     private static final Duration LONGEST_STEP = Duration.ofMinutes(10);
 
-    private final DemoPlace place;
+    private final DemoDirectory place;
     private final Map<String, String> secrets;
     private final ClusterName moving;
-    private final int port = DemoPlace.freePort();
+    private final int port = DemoDirectory.findFreePort();
     private DemoServer server;
 
-    TestConvoy(DemoPlace place, ClusterName moving, Map<String, String> secrets) {
+    TestConvoy(DemoDirectory place, ClusterName moving, Map<String, String> secrets) {
         this.place = place;
         this.moving = moving;
         this.secrets = secrets;
@@ -137,7 +137,7 @@ final class TestConvoy implements AutoCloseable {
      * Switches the clients to the new datacenter at the cutover gate, and then confirms that gate and the point of no
      * return.
      */
-    void cutOver(String run, DemoUsers clients) {
+    void cutOver(String run, DemoWorkload clients) {
         JsonNode asked = awaitStep(run, "gate", step -> true);
         clients.cutOver();
         confirm(run, asked);
@@ -225,10 +225,10 @@ final class TestConvoy implements AutoCloseable {
 
     boolean auditIsIntact() {
         AuditVerificationBody verdict = client().get("/audit/verification", AuditVerificationBody.class);
-        assertThat(AuditVerdict.lines(verdict))
+        assertThat(AuditVerificationFormatter.formatLines(verdict))
                 .filteredOn(line -> line.startsWith("  "))
                 .isEmpty();
-        return AuditVerdict.isFine(verdict);
+        return AuditVerificationFormatter.isSuccessful(verdict);
     }
 
     static Stream<JsonNode> items(JsonNode array) {

@@ -10,18 +10,18 @@ import java.util.Map;
 /** One of several Convoy instances that share a PostgreSQL, as a process that tests can kill, suspend and resume. */
 public final class TestInstance implements AutoCloseable {
 
-    private final DemoPlace place;
+    private final DemoDirectory place;
     private final Map<String, String> environment;
-    private final int port = DemoPlace.freePort();
+    private final int port = DemoDirectory.findFreePort();
     private DemoServer server;
 
     public TestInstance(Path directory, Map<String, String> environment) {
-        this(DemoServer.jar(), directory, environment);
+        this(DemoServer.findApplicationJar(), directory, environment);
     }
 
     /** Starts an instance from the jar of another build. A restart uses the current build. */
     public TestInstance(Path jar, Path directory, Map<String, String> environment) {
-        this.place = new DemoPlace(directory);
+        this.place = new DemoDirectory(directory);
         this.environment = environment;
         this.server = DemoServer.start(jar, place, port, environment);
     }

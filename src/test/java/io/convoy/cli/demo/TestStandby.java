@@ -36,7 +36,7 @@ public final class TestStandby implements AutoCloseable {
             primary_conninfo = 'host=127.0.0.1 port=%d user=postgres password=%s'
             """;
 
-    private final int port = DemoPlace.freePort();
+    private final int port = DemoDirectory.findFreePort();
     private final TestPostgres origin;
     private final PostgresControl primary;
     private final PostgresControl control;

@@ -12,11 +12,11 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.output.RunView;
 import io.convoy.lab.cassandraclients.CassandraWitness;
-import io.convoy.lab.cassandraclients.ClientRoute;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.LoadOrder;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabCluster;
@@ -66,27 +66,27 @@ class TwoDatacentersIT {
                     - {name: east2, replaces: east, nodes: [{name: east-2, address: 127.1.8.1, rack: r1}]}
             """;
 
-    private final DemoPlace place =
-            new DemoPlace(Path.of("target", "two-datacenters").toAbsolutePath());
-    private ClientRoute clientsAfter = LabAccounts.application(NEW.subList(0, 1), "west2");
+    private final DemoDirectory place =
+            new DemoDirectory(Path.of("target", "two-datacenters").toAbsolutePath());
+    private CqlClientConfig clientsAfter = LabAccounts.applicationLogin(NEW.subList(0, 1), "west2");
     private Lab lab;
     private TestConvoy convoy;
-    private DemoClients users;
+    private CassandraDemoWorkload users;
 
     @BeforeEach
     void startEverything() {
         TestLab.rest();
-        place.forgetServer();
-        lab = Lab.open(LabHome.standard(), place.lab());
-        lab.clear();
-        LabCluster cluster = lab.cassandra(CLUSTER, List.of(order("west"), order("east")));
+        place.deleteServerData();
+        lab = Lab.open(LabHome.standard(), place.labDirectory());
+        lab.deleteAllNodes();
+        LabCluster cluster = lab.defineCassandraCluster(CLUSTER, List.of(order("west"), order("east")));
         cluster.start();
-        LabAccounts.createInEach(OLD);
-        ClientRoute operator = LabAccounts.operator(List.of(OLD.get("west")), "west");
+        LabAccounts.createRolesInEachDatacenter(OLD);
+        CqlClientConfig operator = LabAccounts.operatorLogin(List.of(OLD.get("west")), "west");
         Map<String, Integer> both = Map.of("west", 1, "east", 1);
         DataLoader.load(
                 operator,
-                new LoadOrder(List.of(new KeyspaceLayout.NetworkTopology("trips", both)), ByteSize.parse("8MiB")),
+                new DataLoadSpec(List.of(new KeyspaceLayout.NetworkTopology("trips", both)), ByteSize.parse("8MiB")),
                 progress -> {});
         CassandraWitness.createSchema(operator, both);
         TableDropper.createSchema(operator, new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, both));
@@ -99,10 +99,10 @@ class TwoDatacentersIT {
                         "CONVOY_CASSANDRA_PASSWORD",
                         "only-for-this-test"));
         convoy.importInventory(INVENTORY.getBytes(UTF_8));
-        users = DemoClients.start(
+        users = CassandraDemoWorkload.start(
                 convoy.client(),
                 CLUSTER,
-                LabAccounts.application(List.of(OLD.get("west")), "west"),
+                LabAccounts.applicationLogin(List.of(OLD.get("west")), "west"),
                 () -> clientsAfter);
     }
 
@@ -113,7 +113,7 @@ class TwoDatacentersIT {
                 new NodeOrder.Placement(datacenter, "r1", Optional.empty()),
                 Optional.of(requireNonNull(OLD.get(datacenter))),
                 "cassandra",
-                LabCluster.USUAL_VERSION,
+                LabCluster.DEFAULT_VERSION,
                 TestClusterSettings.of(CLUSTER.value(), List.copyOf(OLD.values())));
     }
 
@@ -131,7 +131,7 @@ class TwoDatacentersIT {
         convoy.startWave("there-and-back");
         convoy.run(1);
         assertThat(followed(true).state()).isEqualTo("ROLLED_BACK");
-        assertThat(SourceFacts.changed(plan, plan()))
+        assertThat(SourceFacts.findChangedFacts(plan, plan()))
                 .as("Cassandra's own keyspaces stay counted per datacenter")
                 .hasSize(2)
                 .allMatch(change -> change.startsWith("keyspace.system_"));
@@ -142,9 +142,9 @@ class TwoDatacentersIT {
         assertThat(followed(false).state()).isEqualTo("SUCCEEDED");
 
         // Its clients wrote to the west only; everything has to be in the east as well.
-        clientsAfter = LabAccounts.application(NEW.subList(1, 2), "east2");
+        clientsAfter = LabAccounts.applicationLogin(NEW.subList(1, 2), "east2");
         users.cutOver();
-        WitnessReport report = users.witnessReport(NEW.subList(1, 2));
+        WitnessReport report = users.stopAndVerify(NEW.subList(1, 2));
         assertThat(report.acknowledged()).isPositive();
         assertThat(report.lost() + report.unreadable() + report.missedReads()).isZero();
         assertThat(report.missingByNode()).isEqualTo(Map.of(NEW.get(1), 0L));
@@ -157,10 +157,10 @@ class TwoDatacentersIT {
     }
 
     private RunSummary followed(boolean rollBack) {
-        DemoRun run = new DemoRun(convoy.client(), CLUSTER.value(), users, rollBack);
+        DemoRunDriver run = new DemoRunDriver(convoy.client(), CLUSTER.value(), users, rollBack);
         return await().atMost(LONGEST)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> run.look(false), seen -> seen.filter(RunView::isStopped)
+                .until(() -> run.poll(false), seen -> seen.filter(RunView::isStopped)
                         .isPresent())
                 .filter(RunView::isCompleted)
                 .map(RunDetail::summary)

@@ -12,13 +12,13 @@ class LineDifferenceTest {
         List<String> before = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k");
         List<String> after = List.of("a", "B", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l");
 
-        assertThat(LineDifference.of(before, after))
+        assertThat(LineDifference.diff(before, after))
                 .containsExactly("  a", "- b", "+ B", "  c", "  d", "  e", "…", "  i", "  j", "  k", "+ l");
     }
 
     @Test
     void thereIsNothingToSayOfTextsThatAreAlike() {
-        assertThat(LineDifference.of(List.of("a", "b"), List.of("a", "b"))).isEmpty();
-        assertThat(LineDifference.of(List.of(), List.of())).isEmpty();
+        assertThat(LineDifference.diff(List.of("a", "b"), List.of("a", "b"))).isEmpty();
+        assertThat(LineDifference.diff(List.of(), List.of())).isEmpty();
     }
 }

@@ -9,11 +9,11 @@ class TableTest {
 
     @Test
     void theWidestColumnWrapsAtSpacesAndTheOthersStayOnTheFirstLine() {
-        Table table = new Table(List.of("step", "what", "undo"));
-        table.row(List.of("010", "Look once more whether anything stands in the way", "yes"));
-        table.row(List.of("020", "Go", ""));
+        TextTable table = new TextTable(List.of("step", "what", "undo"));
+        table.addRow(List.of("010", "Look once more whether anything stands in the way", "yes"));
+        table.addRow(List.of("020", "Go", ""));
 
-        assertThat(table.fitting(40)).isEqualTo("""
+        assertThat(table.render(40)).isEqualTo("""
                 STEP  WHAT                          UNDO
                 010   Look once more whether        yes
                       anything stands in the way
@@ -23,10 +23,10 @@ class TableTest {
 
     @Test
     void aWordThatFitsNowhereIsCut() {
-        Table table = new Table(List.of("id"));
-        table.row(List.of("abcdefghijklmnopqrstuvwxyz"));
+        TextTable table = new TextTable(List.of("id"));
+        table.addRow(List.of("abcdefghijklmnopqrstuvwxyz"));
 
-        assertThat(table.fitting(12)).isEqualTo("""
+        assertThat(table.render(12)).isEqualTo("""
                 ID
                 abcdefghijkl
                 mnopqrstuvwx

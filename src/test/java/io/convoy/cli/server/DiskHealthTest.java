@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 class DiskHealthTest {
 
-    private final DiskHealth health = new DiskHealth(Path.of("target", "no", "such", "home"));
+    private final DiskSpaceHealthCheck health = new DiskSpaceHealthCheck(Path.of("target", "no", "such", "home"));
 
     @Test
     void aFullDiskMakesConvoyNotReady() {
-        assertThat(health.answer(DiskHealth.LEAST_FREE.bytes() - 1).getStatus()).isEqualTo(Status.DOWN);
-        assertThat(health.answer(DiskHealth.LEAST_FREE.bytes()).getStatus()).isEqualTo(Status.UP);
+        assertThat(health.buildResponse(DiskSpaceHealthCheck.MIN_FREE_SPACE.bytes() - 1).getStatus()).isEqualTo(Status.DOWN);
+        assertThat(health.buildResponse(DiskSpaceHealthCheck.MIN_FREE_SPACE.bytes()).getStatus()).isEqualTo(Status.UP);
     }
 
     @Test

@@ -31,14 +31,14 @@ class OwnPostgresTest {
     private static Path directory;
 
     private static ConvoyHome home;
-    private static OwnPostgres postgres;
+    private static BundledPostgres postgres;
 
     @BeforeAll
     static void takeOverAnEarlierHome() throws Exception {
-        home = new ConvoyHome(directory.resolve("home")).made();
+        home = new ConvoyHome(directory.resolve("home")).ensureExists();
         EmbeddedPostgres earlier = EmbeddedPostgres.builder()
-                .setDataDirectory(home.database())
-                .setOverrideWorkingDirectory(home.postgresPrograms().toFile())
+                .setDataDirectory(home.databaseDirectory())
+                .setOverrideWorkingDirectory(home.postgresBinariesDirectory().toFile())
                 .setCleanDataDirectory(false)
                 .setRegisterShutdownHook(false)
                 .start();
@@ -96,10 +96,10 @@ class OwnPostgresTest {
     @Test
     void nothingLiesWhereOthersCanReadIt() throws Exception {
         assertThat(modeOf(home.directory())).isEqualTo("rwx------");
-        assertThat(modeOf(home.database())).isEqualTo("rwx------");
-        assertThat(modeOf(home.postgresPrograms())).isEqualTo("rwx------");
-        assertThat(modeOf(home.postgresPassword())).isEqualTo("rw-------");
-        int port = PostgresControl.ofRunning(home.database()).port();
+        assertThat(modeOf(home.databaseDirectory())).isEqualTo("rwx------");
+        assertThat(modeOf(home.postgresBinariesDirectory())).isEqualTo("rwx------");
+        assertThat(modeOf(home.postgresPasswordFile())).isEqualTo("rw-------");
+        int port = PostgresControl.ofRunning(home.databaseDirectory()).port();
         assertThat(Path.of("/tmp/.s.PGSQL." + port)).doesNotExist();
     }
 
@@ -110,36 +110,36 @@ class OwnPostgresTest {
         OtherUser eve = somebody.orElseThrow();
         // Only the home itself keeps them out.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        String password = Files.readString(home.postgresPassword()).strip().replaceFirst(".*:", "");
+        String password = Files.readString(home.postgresPasswordFile()).strip().replaceFirst(".*:", "");
 
         assertThat(eve.run("ls -d " + directory).exitCode()).isZero();
         for (String attack : new String[] {
             "ls " + home.directory(),
-            "cat " + home.postgresPassword(),
-            "cat " + home.database().resolve("postgresql.conf"),
+            "cat " + home.postgresPasswordFile(),
+            "cat " + home.databaseDirectory().resolve("postgresql.conf"),
             "touch " + home.directory().resolve("x"),
-            "rm -rf " + home.postgresPrograms()
+            "rm -rf " + home.postgresBinariesDirectory()
         }) {
             assertThat(eve.run(attack).exitCode()).as(attack).isNotZero();
         }
         assertThat(eve.run("cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ | tr '\\0' '\\n'")
                         .output())
                 .contains("postgres")
-                .doesNotContain(password, postgres.convoy().password());
+                .doesNotContain(password, postgres.convoyLogin().password());
     }
 
     @Test
     void aPowerCutLosesNothingAndVoidsTheOldPasswords() throws Exception {
-        OwnPostgres before = postgres;
+        BundledPostgres before = postgres;
         before.close();
-        PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.ADMINISTRATOR);
-        new PostgresLaunch(home, administrator, portOf(before)).start();
+        PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.SUPERUSER);
+        new PostgresLauncher(home, administrator, portOf(before)).start();
         try (Connection connection =
                         DriverManager.getConnection(before.jdbcUrl(), administrator.user(), administrator.password());
                 Statement statement = connection.createStatement()) {
             statement.execute("create table kept as select 'yes' as word");
         }
-        PostgresControl.ofRunning(home.database()).kill();
+        PostgresControl.ofRunning(home.databaseDirectory()).kill();
 
         postgres = startInAnotherProcess();
 
@@ -147,30 +147,30 @@ class OwnPostgresTest {
                 Statement statement = convoy.createStatement()) {
             assertThat(text(statement, "select word from kept")).isEqualTo("yes");
         }
-        assertThat(postgres.convoy()).isNotEqualTo(before.convoy());
+        assertThat(postgres.convoyLogin()).isNotEqualTo(before.convoyLogin());
     }
 
     @Test
     void aPostgresThatDiesIsStartedAgainWhereItWas() throws Exception {
-        PostgresControl.ofRunning(home.database()).kill();
+        PostgresControl.ofRunning(home.databaseDirectory()).kill();
 
         await().atMost(Duration.ofMinutes(2)).ignoreExceptions().untilAsserted(() -> connect(postgres)
                 .close());
     }
 
     /** A lock of the library ends with its process, and those of the tests' go on. */
-    private static OwnPostgres startInAnotherProcess() throws IOException {
-        Files.delete(home.database().resolve("epg-lock"));
-        return OwnPostgres.start(home);
+    private static BundledPostgres startInAnotherProcess() throws IOException {
+        Files.delete(home.databaseDirectory().resolve("epg-lock"));
+        return BundledPostgres.start(home);
     }
 
-    private static int portOf(OwnPostgres postgres) {
+    private static int portOf(BundledPostgres postgres) {
         return URI.create(postgres.jdbcUrl().substring("jdbc:".length())).getPort();
     }
 
-    private static Connection connect(OwnPostgres postgres) throws SQLException {
+    private static Connection connect(BundledPostgres postgres) throws SQLException {
         return DriverManager.getConnection(
-                postgres.jdbcUrl(), postgres.convoy().user(), postgres.convoy().password());
+                postgres.jdbcUrl(), postgres.convoyLogin().user(), postgres.convoyLogin().password());
     }
 
     private static String text(Statement statement, String sql) throws SQLException {

@@ -19,7 +19,7 @@ class PrivateDirectoryTest {
     void oneThatOthersCouldReadIsClosed() throws IOException {
         Path home = made("rwxr-xr-x");
 
-        PrivateDirectory.make(home);
+        PrivateDirectory.createOrRestrict(home);
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home)))
                 .isEqualTo("rwx------");
@@ -30,7 +30,7 @@ class PrivateDirectoryTest {
         for (String mode : new String[] {"rwxrwx---", "rwxr-xrwx"}) {
             Path home = made(mode);
 
-            assertThatThrownBy(() -> PrivateDirectory.make(home))
+            assertThatThrownBy(() -> PrivateDirectory.createOrRestrict(home))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("chmod 700 " + home);
         }
@@ -41,7 +41,7 @@ class PrivateDirectoryTest {
         // The root directory is nobody's home; where tests run as root, /var/mail's group can write to it.
         Path others = Files.isWritable(Path.of("/")) ? Path.of("/tmp") : Path.of("/");
 
-        assertThatThrownBy(() -> PrivateDirectory.make(others)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> PrivateDirectory.createOrRestrict(others)).isInstanceOf(IllegalStateException.class);
     }
 
     private Path made(String mode) throws IOException {

@@ -61,12 +61,12 @@ class ReadinessProbeTest {
 
     @Test
     void withoutAnAddressItAsksTheServerOfTheSameContainer() {
-        assertThat(ReadinessProbe.server(Map.of("CONVOY_PORT", "9090"))).hasToString("http://127.0.0.1:9090");
-        assertThat(ReadinessProbe.server(Map.of(), "http://convoy:8080")).hasToString("http://convoy:8080");
+        assertThat(ReadinessProbe.resolveServerUri(Map.of("CONVOY_PORT", "9090"))).hasToString("http://127.0.0.1:9090");
+        assertThat(ReadinessProbe.resolveServerUri(Map.of(), "http://convoy:8080")).hasToString("http://convoy:8080");
     }
 
     private int ask() {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        return ReadinessProbe.ask(address, new PrintStream(printed, true, StandardCharsets.UTF_8));
+        return ReadinessProbe.checkReadiness(address, new PrintStream(printed, true, StandardCharsets.UTF_8));
     }
 }

@@ -21,11 +21,11 @@ class StartFailureTest {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = ListeningPort.of(Map.of("CONVOY_PORT", Integer.toString(other.getLocalPort())));
 
-            assertThatThrownBy(port::checkFree)
+            assertThatThrownBy(port::requireFree)
                     .hasMessageContaining("127.0.0.1:" + other.getLocalPort())
                     .hasMessageContaining("CONVOY_PORT");
         }
-        assertThatCode(port::checkFree).doesNotThrowAnyException();
+        assertThatCode(port::requireFree).doesNotThrowAnyException();
         assertThatThrownBy(() -> ListeningPort.of(Map.of("CONVOY_PORT", "http")))
                 .hasMessageContaining("not a number");
     }
@@ -35,13 +35,13 @@ class StartFailureTest {
         Throwable refused = new RuntimeException(
                 "Failed to start quarkus",
                 new SQLException("Connection to 10.0.0.1:5432 refused\nCheck it", new IOException("refused")));
-        assertThat(StartFailure.words(refused))
+        assertThat(StartFailure.describe(refused))
                 .isEqualTo("Convoy did not start: its database cannot be used (Connection to 10.0.0.1:5432 refused):"
                         + " see QUARKUS_DATASOURCE_JDBC_URL, _USERNAME and _PASSWORD");
-        assertThat(StartFailure.words(
+        assertThat(StartFailure.describe(
                         new RuntimeException(new IllegalStateException("Name a tokens file in CONVOY_TOKENS_FILE"))))
                 .isEqualTo("Convoy did not start: Name a tokens file in CONVOY_TOKENS_FILE");
-        assertThat(StartFailure.words(new RuntimeException(
+        assertThat(StartFailure.describe(new RuntimeException(
                         new UncheckedIOException("The tokens file /t cannot be read", new NoSuchFileException("/t")))))
                 .isEqualTo("Convoy did not start: The tokens file /t cannot be read");
     }

@@ -1,6 +1,6 @@
 package io.convoy.cli.server;
 
-import io.convoy.cli.demo.DemoPlace;
+import io.convoy.cli.demo.DemoDirectory;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.Connection;
@@ -15,22 +15,22 @@ import java.util.Map;
  */
 public final class TestPostgres implements AutoCloseable {
 
-    private final PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.ADMINISTRATOR);
-    private final PostgresLaunch launch;
+    private final PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.SUPERUSER);
+    private final PostgresLauncher launch;
     private final EmbeddedPostgres postgres;
     private final PostgresLogin convoy;
     private final PostgresControl control;
 
-    public TestPostgres(DemoPlace place) throws IOException, SQLException {
-        place.forgetServer();
-        this.launch = new PostgresLaunch(place.home().made(), administrator, OwnPostgres.freePort());
+    public TestPostgres(DemoDirectory place) throws IOException, SQLException {
+        place.deleteServerData();
+        this.launch = new PostgresLauncher(place.home().ensureExists(), administrator, BundledPostgres.findFreePort());
         this.postgres = launch.start();
-        this.control = PostgresControl.ofRunning(place.home().database());
+        this.control = PostgresControl.ofRunning(place.home().databaseDirectory());
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
-            this.convoy = ConvoyRole.prepare(connection);
+            this.convoy = ConvoyDatabaseRole.createOrUpdate(connection);
             // Tests create tables as the administrator, and triggers in Convoy's sessions must read them.
-            statement.execute("alter default privileges grant all on tables to " + ConvoyRole.NAME);
+            statement.execute("alter default privileges grant all on tables to " + ConvoyDatabaseRole.NAME);
         }
     }
 

@@ -12,15 +12,15 @@ class UntilTest {
 
     @Test
     void anEndIsATimeWithItsZoneOrSoLongFromNow() {
-        assertThat(Until.parse("2027-01-31T06:00+01:00", NOW)).isEqualTo("2027-01-31T05:00:00Z");
-        assertThat(Until.parse("2027-01-31T06:00Z", NOW)).isEqualTo("2027-01-31T06:00:00Z");
-        assertThat(Until.parse("90m", NOW)).isEqualTo("2027-01-30T23:30:00Z");
-        assertThat(Until.parse("2D", NOW)).isEqualTo("2027-02-01T22:00:00Z");
+        assertThat(EndTimeParser.parse("2027-01-31T06:00+01:00", NOW)).isEqualTo("2027-01-31T05:00:00Z");
+        assertThat(EndTimeParser.parse("2027-01-31T06:00Z", NOW)).isEqualTo("2027-01-31T06:00:00Z");
+        assertThat(EndTimeParser.parse("90m", NOW)).isEqualTo("2027-01-30T23:30:00Z");
+        assertThat(EndTimeParser.parse("2D", NOW)).isEqualTo("2027-02-01T22:00:00Z");
     }
 
     @Test
     void aTimeWithoutAZoneIsRefusedForNobodyKnowsWhoseItIs() {
-        assertThatThrownBy(() -> Until.parse("2027-01-31T06:00", NOW)).hasMessageContaining("not a time with a zone");
-        assertThatThrownBy(() -> Until.parse("tomorrow", NOW)).hasMessageContaining("8h");
+        assertThatThrownBy(() -> EndTimeParser.parse("2027-01-31T06:00", NOW)).hasMessageContaining("not a time with a zone");
+        assertThatThrownBy(() -> EndTimeParser.parse("tomorrow", NOW)).hasMessageContaining("8h");
     }
 }

@@ -80,7 +80,7 @@ class BrokerMembershipTest {
     private record OnlyRunning(String node) implements Provisioner {
 
         @Override
-        public ProvisionState look(NodeOrder order) {
+        public ProvisionState readState(NodeOrder order) {
             String address = order.address().orElseThrow();
             return order.node().equals(node)
                     ? new ProvisionState.Present(address)
@@ -94,7 +94,7 @@ class BrokerMembershipTest {
 
         @Override
         public ProvisionState stop(NodeOrder order) {
-            return order.node().equals(node) ? new ProvisionState.ActionRequired("Stop " + node, false) : look(order);
+            return order.node().equals(node) ? new ProvisionState.ActionRequired("Stop " + node, false) : readState(order);
         }
 
         @Override

@@ -90,7 +90,7 @@ class NewBrokerSettingsIT {
     static void startTheSource() throws Exception {
         TestLab.rest();
         discard();
-        TestLab.lab().zookeeper(CLUSTER, ENSEMBLE.orders()).start();
+        TestLab.lab().defineZooKeeperEnsemble(CLUSTER, ENSEMBLE.orders()).start();
         start(withSettings(
                 SOURCE.orders().get(0),
                 Map.of(
@@ -152,7 +152,7 @@ class NewBrokerSettingsIT {
     void theRunContinuesWhenTheBrokerIsCorrectedAndEveryRecordArrives() {
         TestLab.lab()
                 .directory()
-                .node(CLUSTER.value(), order().node())
+                .findNode(CLUSTER.value(), order().node())
                 .orElseThrow()
                 .stop();
         start(orderWithout());
@@ -177,14 +177,14 @@ class NewBrokerSettingsIT {
                 Retirement.of(TestLab.provisioner(), membership, run -> List.of()),
                 steps.undo("provision-dc_new", RetireNodes.class));
 
-        assertThat(TestLab.provisioner().look(order())).isEqualTo(new ProvisionState.Absent());
+        assertThat(TestLab.provisioner().readState(order())).isEqualTo(new ProvisionState.Absent());
         assertThat(readRecords(OLD)).isEqualTo(ALL_RECORDS);
     }
 
     @Test
     @Order(5)
     void aSecondClusterOfKafka4StartsAsOrderedAndPassesTheCheck() {
-        try (KafkaRig newer = rig.withTargetVersion(KafkaLayout.USUAL_VERSION)) {
+        try (KafkaRig newer = rig.withTargetVersion(KafkaLayout.DEFAULT_VERSION)) {
             ChangePlan plan = DrainOutPlanBuilder.build(
                     "lab",
                     TwoClusterMigration.observe(
@@ -232,7 +232,7 @@ class NewBrokerSettingsIT {
     }
 
     private static void start(NodeOrder order) {
-        TestLab.lab().kafka(CLUSTER, List.of(order)).start();
+        TestLab.lab().defineKafkaCluster(CLUSTER, List.of(order)).start();
     }
 
     /** Most records are 30 days old, which is beyond Kafka's default retention of 7 days. */

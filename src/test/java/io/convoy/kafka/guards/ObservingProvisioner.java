@@ -9,7 +9,7 @@ import java.util.function.Function;
 record ObservingProvisioner(Function<NodeOrder, ProvisionState> states) implements Provisioner {
 
     @Override
-    public ProvisionState look(NodeOrder order) {
+    public ProvisionState readState(NodeOrder order) {
         return states.apply(order);
     }
 

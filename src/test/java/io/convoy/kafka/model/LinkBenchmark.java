@@ -12,7 +12,7 @@ import io.convoy.kafka.model.BrokerTraffic.Pair;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.KafkaWitnessReport;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
@@ -56,14 +56,14 @@ class LinkBenchmark {
         KafkaLayout source =
                 TestKafka.SOURCE.withSettings(backoff == 1000 ? Map.of() : TestKafka.DESTINATION.settings());
         Map<Long, String> brokers = new HashMap<>(start(source));
-        TopicLoader.load(source.bootstrapServers(), new TopicOrder("load", 1, 12, DATA));
+        TopicLoader.load(source.bootstrapServers(), new TopicLoadSpec("load", 1, 12, DATA));
         KafkaWitness.createTopic(source.bootstrapServers(), 6);
         brokers.putAll(start(TestKafka.DESTINATION));
         try (KafkaRig rig = new KafkaRig(source, TestKafka.DESTINATION);
                 KafkaWitness witness = KafkaWitness.start(source.bootstrapServers(), RECORDS_PER_SECOND);
                 BrokerTraffic traffic = BrokerTraffic.between(brokers)) {
             System.out.printf("%nreplica.fetch.backoff.ms of the source's brokers: %d%n", backoff);
-            witness.phase("before");
+            witness.beginPhase("before");
             await().pollDelay(BEFORE).atMost(BEFORE.multipliedBy(2)).until(() -> true);
             new Passage(rig, witness, traffic, "once, there")
                     .go(new MovePartitions(OLD, FRESH, true, BATCH, Optional.empty()));
@@ -73,8 +73,8 @@ class LinkBenchmark {
                     .go(new MovePartitions(OLD, FRESH, false, BATCH, Optional.empty()));
             new Passage(rig, witness, traffic, "each, back")
                     .go(new MovePartitions(FRESH, OLD, false, BATCH, Optional.empty()));
-            KafkaWitnessReport report = witness.report();
-            System.out.println(report.text());
+            KafkaWitnessReport report = witness.stopAndReport();
+            System.out.println(report.describe());
             assertThat(report.flawless()).isTrue();
         } finally {
             TestKafka.discard();
@@ -82,7 +82,7 @@ class LinkBenchmark {
     }
 
     private static Map<Long, String> start(KafkaLayout layout) {
-        LabCluster cluster = TestLab.lab().kafka(layout.cluster(), layout.orders());
+        LabCluster cluster = TestLab.lab().defineKafkaCluster(layout.cluster(), layout.orders());
         cluster.start();
         Map<Long, String> brokers = new HashMap<>();
         cluster.nodes().forEach(node -> brokers.put(pid(node), node.address()));
@@ -107,7 +107,7 @@ class LinkBenchmark {
             StepDriver driver = new StepDriver(rig.cluster(), PATIENT, UnreachableKafkaException.class::isInstance);
             Outcome end = driver.until(rig.mover(), step, this::isOver);
             double seconds = (System.nanoTime() - began) / 1e9;
-            witness.phase("between");
+            witness.beginPhase("between");
             Map<Pair, Long> during = new TreeMap<>(traffic.bytes());
             before.forEach((pair, bytes) -> during.merge(pair, -bytes, Long::sum));
             assertThat(end).isInstanceOf(Outcome.Done.class);
@@ -116,7 +116,7 @@ class LinkBenchmark {
 
         private boolean isOver(Outcome outcome) {
             if (outcome instanceof Outcome.Waiting waiting) {
-                witness.phase(name + ": " + waiting.progress().detail().replaceFirst(" batch.*", ""));
+                witness.beginPhase(name + ": " + waiting.progress().detail().replaceFirst(" batch.*", ""));
                 return false;
             }
             return true;

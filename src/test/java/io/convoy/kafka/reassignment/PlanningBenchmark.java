@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerArtifact;
-import io.convoy.lab.software.ServerLibrary;
+import io.convoy.lab.software.ServerJarResolver;
 import java.io.BufferedReader;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -28,7 +28,7 @@ class PlanningBenchmark {
     void planSideBySide() throws Exception {
         String classPath = Stream.concat(
                         Stream.of(place(ReassignmentPlanner.class), place(PlanningSideBySide.class)),
-                        new ServerLibrary(LabHome.standard()).jars(TOOLS).jars().stream())
+                        new ServerJarResolver(LabHome.standard()).resolveJars(TOOLS).jars().stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         Process planners = new ProcessBuilder(

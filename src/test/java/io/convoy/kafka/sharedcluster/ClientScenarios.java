@@ -23,7 +23,7 @@ import io.convoy.kafka.cutover.ReturnedClientsGuard;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.nodes.TestKafka;
-import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.lab.servers.LabKafkaClientFactory;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
 import io.convoy.plan.model.KafkaStep.NameClients;
@@ -48,7 +48,7 @@ final class ClientScenarios implements AutoCloseable {
     private final KafkaRig rig;
     private final LabSteps steps;
     private final BrokerMetricsReader beans = new BrokerMetricsReader();
-    private final Admin admin = new KafkaRoute(OLD_SERVERS).admin(Duration.ofMinutes(1));
+    private final Admin admin = new LabKafkaClientFactory(OLD_SERVERS).createAdmin(Duration.ofMinutes(1));
 
     ClientScenarios(KafkaRig rig, LabSteps steps) {
         this.rig = rig;

@@ -15,7 +15,7 @@ import io.convoy.kafka.model.SomebodyElse;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.KafkaLayout.Brokers;
@@ -51,15 +51,15 @@ import org.junit.jupiter.api.Timeout;
 class DedicatedControllersIT {
 
     private static final KafkaLayout CONTROLLERS =
-            KafkaLayout.first("ledger", "dc_old_c", "127.23.1", 3).asControllers();
+            KafkaLayout.newCluster("ledger", "dc_old_c", "127.23.1", 3).asControllers();
     private static final KafkaLayout SOURCE = new KafkaLayout(
                     CONTROLLERS.cluster(),
-                    new Brokers("dc_old", "127.23.2", 3, 11, KafkaLayout.USUAL_VERSION, 0),
+                    new Brokers("dc_old", "127.23.2", 3, 11, KafkaLayout.DEFAULT_VERSION, 0),
                     List.of(),
                     Map.of())
-            .ledBy(CONTROLLERS);
-    private static final KafkaLayout DESTINATION = SOURCE.beside("dc_new", "127.23.3", 3);
-    private static final KafkaLayout NEW_CONTROLLERS = SOURCE.beside("dc_new_c", "127.23.4", 3);
+            .asBrokersOf(CONTROLLERS);
+    private static final KafkaLayout DESTINATION = SOURCE.additionalDatacenter("dc_new", "127.23.3", 3);
+    private static final KafkaLayout NEW_CONTROLLERS = SOURCE.additionalDatacenter("dc_new_c", "127.23.4", 3);
 
     private static KafkaRig rig;
     private static KafkaWitness witness;
@@ -72,12 +72,12 @@ class DedicatedControllersIT {
         TestLab.rest();
         discard();
         source = TestLab.lab()
-                .kafka(
+                .defineKafkaCluster(
                         SOURCE.cluster(),
                         Stream.concat(CONTROLLERS.orders().stream(), SOURCE.orders().stream())
                                 .toList());
         source.start();
-        TopicLoader.load(SOURCE.bootstrapServers(), new TopicOrder("load", 1, 3, ByteSize.parse("2MiB")));
+        TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 1, 3, ByteSize.parse("2MiB")));
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 50);
         rig = new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLERS, NEW_CONTROLLERS);
@@ -119,13 +119,13 @@ class DedicatedControllersIT {
     @Test
     @Order(2)
     void partitionsAndVotesGoThereAndBack() {
-        witness.phase("there");
+        witness.beginPhase("there");
         rig.complete(rig.mover(), steps.apply("move-partitions", MovePartitions.class));
         MoveControllersHandler votes = new MoveControllersHandler(rig.links());
         rig.complete(votes, steps.apply("share-votes", MoveControllers.class));
         assertThat(rig.quorum().voterIds()).containsExactly(1, 2, 3, 17, 18, 19);
 
-        witness.phase("back");
+        witness.beginPhase("back");
         rig.complete(votes, steps.undo("share-votes", MoveControllers.class));
         rig.complete(rig.mover(), steps.undo("move-partitions", MovePartitions.class));
 
@@ -136,8 +136,8 @@ class DedicatedControllersIT {
     @Test
     @Order(3)
     void anOldBrokerThatIsLostForGoodHoldsTheMoveUpForAWhileOnly() {
-        witness.phase("there for good");
-        source.node("dc-old-3").kill();
+        witness.beginPhase("there for good");
+        source.requireNode("dc-old-3").kill();
 
         List<String> evidence =
                 rig.complete(rig.mover(Duration.ofSeconds(5)), steps.apply("move-partitions", MovePartitions.class));

@@ -71,8 +71,8 @@ final class LateTopics implements Provisioner, AutoCloseable {
     }
 
     @Override
-    public ProvisionState look(NodeOrder order) {
-        return lab.look(order);
+    public ProvisionState readState(NodeOrder order) {
+        return lab.readState(order);
     }
 
     @Override

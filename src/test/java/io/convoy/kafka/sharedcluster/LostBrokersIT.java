@@ -17,7 +17,7 @@ import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.KafkaLayout.Brokers;
@@ -59,8 +59,8 @@ class LostBrokersIT {
     private static final KafkaLayout CONTROLLER =
             layout("dc_old_c", "127.23.5", 1, 1).asControllers();
     private static final KafkaLayout SOURCE =
-            layout("dc_old", "127.23.6", 3, 11).ledBy(CONTROLLER);
-    private static final KafkaLayout DESTINATION = SOURCE.beside("dc_new", "127.23.7", 3);
+            layout("dc_old", "127.23.6", 3, 11).asBrokersOf(CONTROLLER);
+    private static final KafkaLayout DESTINATION = SOURCE.additionalDatacenter("dc_new", "127.23.7", 3);
     private static final String ALL = SOURCE.bootstrapServers() + "," + DESTINATION.bootstrapServers();
     private static final List<Integer> OLD = List.of(11, 12, 13);
     private static final List<Integer> NEW = List.of(14, 15, 16);
@@ -85,7 +85,7 @@ class LostBrokersIT {
     }
 
     private static KafkaRig rig() {
-        return new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLER, SOURCE.beside("dc_new_c", "127.23.8", 1));
+        return new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLER, SOURCE.additionalDatacenter("dc_new_c", "127.23.8", 1));
     }
 
     @BeforeAll
@@ -93,12 +93,12 @@ class LostBrokersIT {
         TestLab.rest();
         nodes().forEach(LabNode::retire);
         source = TestLab.lab()
-                .kafka(
+                .defineKafkaCluster(
                         SOURCE.cluster(),
                         Stream.concat(CONTROLLER.orders().stream(), SOURCE.orders().stream())
                                 .toList());
         source.start();
-        TopicLoader.load(SOURCE.bootstrapServers(), new TopicOrder("load", 1, 2, ByteSize.parse("24MiB")));
+        TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 1, 2, ByteSize.parse("24MiB")));
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 20);
         try (KafkaRig planner = rig()) {
@@ -152,7 +152,7 @@ class LostBrokersIT {
     @Order(2)
     void anOldBrokerIsLostHalfWayAndEverythingReturnsToThoseThatLive() {
         rig.until(mover, steps.apply("move-partitions", MovePartitions.class), outcome -> somePartitionHasArrived());
-        source.node("dc-old-3").kill();
+        source.requireNode("dc-old-3").kill();
 
         assertThat(rollBack()).contains("Brokers [13] are down, and the move ended without them");
         assertThat(rig.brokersWithReplicas()).containsExactly(11, 12);
@@ -173,8 +173,8 @@ class LostBrokersIT {
         rig.until(retirement(topics), retire, outcome -> outcome.toString()
                 .matches("Blocked.*only-on-dc-old-1.*Start their brokers.*"));
         topics.create("on-stopped-brokers", 14, 11, 12);
-        source.start(source.node("dc-old-1"));
-        source.start(source.node("dc-old-2"));
+        source.startNode(source.requireNode("dc-old-1"));
+        source.startNode(source.requireNode("dc-old-2"));
         rig.complete(retirement(topics), retire);
         rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
 

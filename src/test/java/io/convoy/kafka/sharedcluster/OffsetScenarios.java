@@ -8,7 +8,7 @@ import io.convoy.kafka.measurements.MeasureOffsetsHandler;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.nodes.TestKafka;
-import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.lab.servers.LabKafkaClientFactory;
 import io.convoy.plan.model.KafkaStep.MeasureOffsets;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ record OffsetScenarios(KafkaRig rig, LabSteps steps) {
     }
 
     void assertEvidenceShowsOffsetsAndDeletedRecords() throws Exception {
-        try (Admin admin = new KafkaRoute(TestKafka.DESTINATION.bootstrapServers()).admin(Duration.ofMinutes(1))) {
+        try (Admin admin = new LabKafkaClientFactory(TestKafka.DESTINATION.bootstrapServers()).createAdmin(Duration.ofMinutes(1))) {
             admin.deleteRecords(Map.of(new TopicPartition("load-2", 0), RecordsToDelete.beforeOffset(5)))
                     .all()
                     .get();

@@ -26,7 +26,7 @@ import io.convoy.kafka.partitions.WaitingProducers;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.TransactionReport;
 import io.convoy.lab.kafkaclients.TransactionWitness;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
@@ -74,7 +74,7 @@ class SharedClusterMoveIT {
         TestLab.rest();
         TestKafka.discard();
         TestKafka.source();
-        TopicLoader.load(SOURCE.bootstrapServers(), new TopicOrder("load", 2, 3, ByteSize.parse("12MiB")));
+        TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 2, 3, ByteSize.parse("12MiB")));
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         TransactionWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 100);
@@ -121,7 +121,7 @@ class SharedClusterMoveIT {
     @Order(3)
     void nothingIsBegunWhileSomebodyElseReassignsAPartitionAndItIsLeftAlone() throws Exception {
         MovePartitions step = steps.apply("move-partitions", MovePartitions.class);
-        witness.phase("moving");
+        witness.beginPhase("moving");
         rig.until(mover(), step, outcome -> isLedThere(CONTESTED));
         int receiver = step.destination().stream()
                 .filter(id -> !contested().contains(new BrokerId(id)))
@@ -172,7 +172,7 @@ class SharedClusterMoveIT {
     @Test
     @Order(5)
     void aRollbackBringsEveryPartitionBackToTheVeryBrokersWhereItWas() {
-        witness.phase("rolling back");
+        witness.beginPhase("rolling back");
 
         rig.complete(mover(), steps.undo("move-partitions", MovePartitions.class));
 
@@ -182,7 +182,7 @@ class SharedClusterMoveIT {
     @Test
     @Order(6)
     void partitionsMoveForGoodAndVotesAreShared() {
-        witness.phase("moving again");
+        witness.beginPhase("moving again");
         MovePartitions step = steps.apply("move-partitions", MovePartitions.class);
         rig.until(
                 rig.mover(new WaitingProducers(Duration.ofSeconds(1))), step, says("copies 1 instead of 3 partitions"));
@@ -227,7 +227,7 @@ class SharedClusterMoveIT {
     @Test
     @Order(9)
     void clientsThatKeepTheOldBootstrapListAreRememberedUntilTheyAreWaived() {
-        witness.phase("cutover");
+        witness.beginPhase("cutover");
         clients.assertCutoverRemembersClientsWithTheOldList(() -> {
             witness.cutOver(DESTINATION.bootstrapServers());
             transactions.cutOver(DESTINATION.bootstrapServers());
@@ -243,7 +243,7 @@ class SharedClusterMoveIT {
     @Test
     @Order(11)
     void theOldBrokersLeaveWhenLateClientsAreWaivedAndNothingOfThemIsLeft() throws Exception {
-        witness.phase("retirement");
+        witness.beginPhase("retirement");
         BrokerMembership membership =
                 new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
         clients.assertBrokersStopOnlyAfterLateClientsAreWaived(
@@ -269,12 +269,12 @@ class SharedClusterMoveIT {
     @Test
     @Order(13)
     void whatWasCommittedCanBeReadOnceAndInOrderAndNothingThatWasWithdrawn() {
-        TransactionReport report = transactions.report();
+        TransactionReport report = transactions.stopAndReport();
 
-        System.out.println(report.text());
+        System.out.println(report.describe());
         assertThat(report.committed()).isGreaterThan(100);
-        assertThat(report.withdrawn()).isGreaterThan(20);
-        assertThat(report.flawless()).as(report.text()).isTrue();
+        assertThat(report.aborted()).isGreaterThan(20);
+        assertThat(report.isFlawless()).as(report.describe()).isTrue();
     }
 
     /** What would be told if the run stood at this step. */

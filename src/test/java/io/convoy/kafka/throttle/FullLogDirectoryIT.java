@@ -11,7 +11,7 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 class FullLogDirectoryIT {
 
     private static final Path DISK = Path.of("target", "small-disk").toAbsolutePath();
-    private static final KafkaLayout OLD = KafkaLayout.first("narrow", "old", "127.34.1", 1)
+    private static final KafkaLayout OLD = KafkaLayout.newCluster("narrow", "old", "127.34.1", 1)
             .withSettings(Map.of(
                     "default.replication.factor",
                     "1",
@@ -54,7 +54,7 @@ class FullLogDirectoryIT {
                     "1",
                     "replication.quota.window.num",
                     "2"));
-    private static final KafkaLayout NEW = OLD.beside("new", "127.34.2", 1)
+    private static final KafkaLayout NEW = OLD.additionalDatacenter("new", "127.34.2", 1)
             .withSettings(Map.of("log.dirs", DISK.resolve("log").toString()));
     private static final MovePartitions THERE =
             new MovePartitions(List.of(1), List.of(101), true, 1, Optional.of(1L << 20));
@@ -73,12 +73,12 @@ class FullLogDirectoryIT {
                 "tmpfs",
                 Files.createDirectories(DISK).toString());
         start(OLD);
-        TopicLoader.load(OLD.bootstrapServers(), new TopicOrder("load", 1, 1, ByteSize.parse("40MiB")));
+        TopicLoader.load(OLD.bootstrapServers(), new TopicLoadSpec("load", 1, 1, ByteSize.parse("40MiB")));
         start(NEW);
     }
 
     private void start(KafkaLayout layout) {
-        LabCluster cluster = TestLab.lab().kafka(layout.cluster(), layout.orders());
+        LabCluster cluster = TestLab.lab().defineKafkaCluster(layout.cluster(), layout.orders());
         nodes.addAll(cluster.nodes());
         cluster.start();
     }

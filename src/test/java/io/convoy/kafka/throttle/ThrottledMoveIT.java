@@ -18,7 +18,7 @@ import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
@@ -85,7 +85,7 @@ class ThrottledMoveIT {
         TestLab.rest();
         TestKafka.discard();
         source = start(SOURCE);
-        TopicLoader.load(SOURCE.bootstrapServers(), new TopicOrder("load", 1, 2, ByteSize.parse("48MiB")));
+        TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 1, 2, ByteSize.parse("48MiB")));
         admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                 SOURCE.bootstrapServers() + "," + DESTINATION.bootstrapServers()));
@@ -99,7 +99,7 @@ class ThrottledMoveIT {
     }
 
     private static LabCluster start(KafkaLayout layout) {
-        LabCluster cluster = TestLab.lab().kafka(layout.cluster(), layout.orders());
+        LabCluster cluster = TestLab.lab().defineKafkaCluster(layout.cluster(), layout.orders());
         cluster.start();
         return cluster;
     }
@@ -143,7 +143,7 @@ class ThrottledMoveIT {
     @Test
     @Order(1)
     void aCopyIsHeldToItsRateByExplicitLists() {
-        witness.phase("throttled");
+        witness.beginPhase("throttled");
         MovePartitionsHandler mover = rig.mover();
         rig.until(mover, THERE, outcome -> received(crossing()) > RATE);
 
@@ -181,7 +181,7 @@ class ThrottledMoveIT {
     @Test
     @Order(3)
     void noBatchBeginsWhileAPartitionIsUnderMinInSyncReplicas() {
-        witness.phase("a broker is down");
+        witness.beginPhase("a broker is down");
         MovePartitionsHandler mover = rig.mover();
         int lost = sender();
         source.nodes().get(lost - 1).kill();
@@ -206,8 +206,8 @@ class ThrottledMoveIT {
     @Test
     @Order(4)
     void itGoesOnOnceThePartitionsHaveHealedAndLeavesNoThrottleBehind() {
-        source.nodes().stream().filter(node -> !node.isRunning()).forEach(source::start);
-        witness.phase("moving on");
+        source.nodes().stream().filter(node -> !node.isRunning()).forEach(source::startNode);
+        witness.beginPhase("moving on");
 
         Outcome end = rig.until(rig.mover(), THERE, Outcome.Done.class::isInstance);
 
@@ -220,7 +220,7 @@ class ThrottledMoveIT {
     @Test
     @Order(5)
     void aThrottleWhoseRunIsGoneIsRemovedInMidCopy() {
-        witness.phase("moving back");
+        witness.beginPhase("moving back");
         rig.until(rig.mover(), BACK, outcome -> !reassigned().isEmpty());
         assertThat(standing()).isNotEqualTo(OWNERS);
 

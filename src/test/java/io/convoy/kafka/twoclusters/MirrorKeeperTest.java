@@ -146,7 +146,7 @@ class MirrorKeeperTest {
         }
 
         @Override
-        public ProvisionState look(NodeOrder order) {
+        public ProvisionState readState(NodeOrder order) {
             return state;
         }
 

@@ -360,7 +360,7 @@ class MirrorMakerIT {
         ProvisionNodes step = steps.apply("start-mirror", ProvisionNodes.class);
         return TestLab.lab()
                 .directory()
-                .node(rig.cluster().name().value(), step.nodes().get(0).name())
+                .findNode(rig.cluster().name().value(), step.nodes().get(0).name())
                 .orElseThrow();
     }
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 class PrefixedMirrorTrial {
 
     private static final KafkaLayout SOURCE = TestPair.SOURCE;
-    private static final KafkaLayout DESTINATION = KafkaLayout.first("ledger", "dc_to", "127.22.2", 1);
+    private static final KafkaLayout DESTINATION = KafkaLayout.newCluster("ledger", "dc_to", "127.22.2", 1);
     private static final String FROM = "dc_from";
     private static final String TO = "dc_to";
     private static final String COPY = FROM + ".paid";

@@ -30,13 +30,13 @@ public final class TestPair {
 
     /** The source has one broker, with both open and authenticating listeners. */
     public static final KafkaLayout SOURCE =
-            KafkaLayout.first("ledger", "dc_from", "127.22.1", 1).withSettings(settings());
+            KafkaLayout.newCluster("ledger", "dc_from", "127.22.1", 1).withSettings(settings());
 
     /**
      * The destination has two brokers. The inventory gives their names and addresses, and the plan decides their
      * configuration.
      */
-    public static final KafkaLayout DESTINATION = KafkaLayout.first("ledger", "dc_to", "127.22.2", 2);
+    public static final KafkaLayout DESTINATION = KafkaLayout.newCluster("ledger", "dc_to", "127.22.2", 2);
 
     private TestPair() {}
 
@@ -69,7 +69,7 @@ public final class TestPair {
         Map<String, String> settings = settings();
         settings.putAll(further);
         TestLab.lab()
-                .kafka(SOURCE.cluster(), SOURCE.withSettings(settings).orders())
+                .defineKafkaCluster(SOURCE.cluster(), SOURCE.withSettings(settings).orders())
                 .start();
         try (Admin admin = admin(SOURCE)) {
             SecuredListeners.addUser(admin);

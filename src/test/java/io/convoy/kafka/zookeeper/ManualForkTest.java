@@ -150,7 +150,7 @@ class ManualForkTest {
 
     private final class ByHand implements Provisioner {
         @Override
-        public ProvisionState look(NodeOrder order) {
+        public ProvisionState readState(NodeOrder order) {
             return state;
         }
 

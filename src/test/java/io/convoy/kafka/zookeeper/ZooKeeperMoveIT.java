@@ -30,7 +30,7 @@ import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
@@ -81,14 +81,14 @@ class ZooKeeperMoveIT {
     private static final List<Endpoint> NEW_SERVERS = List.of(
             new Endpoint("127.31.3.1", 2181), new Endpoint("127.31.3.2", 2181), new Endpoint("127.31.3.3", 2181));
     private static final String CHROOT = "/clicks";
-    private static final KafkaLayout SOURCE = KafkaLayout.first("clicks", "dc_old", "127.31.1", 2)
+    private static final KafkaLayout SOURCE = KafkaLayout.newCluster("clicks", "dc_old", "127.31.1", 2)
             .withSettings(replicated(2))
             .withJmx()
             .onZooKeeper(connect(CHROOT));
-    private static final KafkaLayout DESTINATION = KafkaLayout.first("clicks", "dc_new", "127.31.2", 2)
+    private static final KafkaLayout DESTINATION = KafkaLayout.newCluster("clicks", "dc_new", "127.31.2", 2)
             .withSettings(replicated(2))
             .onZooKeeper(connect(CHROOT));
-    private static final KafkaLayout NEIGHBOUR = KafkaLayout.first("views", "dc_old", "127.31.8", 1)
+    private static final KafkaLayout NEIGHBOUR = KafkaLayout.newCluster("views", "dc_old", "127.31.8", 1)
             .withSettings(replicated(1))
             .onZooKeeper(connect("/views"));
 
@@ -119,12 +119,12 @@ class ZooKeeperMoveIT {
     static void startTheSourceItsNeighbourAndItsClients() {
         TestLab.rest();
         discard();
-        TestLab.lab().zookeeper(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
-        TestLab.lab().kafka(SOURCE.cluster(), SOURCE.orders()).start();
-        neighbour = TestLab.lab().kafka(NEIGHBOUR.cluster(), NEIGHBOUR.orders());
+        TestLab.lab().defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
+        TestLab.lab().defineKafkaCluster(SOURCE.cluster(), SOURCE.orders()).start();
+        neighbour = TestLab.lab().defineKafkaCluster(NEIGHBOUR.cluster(), NEIGHBOUR.orders());
         neighbour.start();
-        TopicLoader.load(NEIGHBOUR.bootstrapServers(), new TopicOrder("seen", 8, 1, ByteSize.parse("1MiB")));
-        TopicLoader.load(SOURCE.bootstrapServers(), new TopicOrder("load", 2, 2, ByteSize.parse("8MiB")));
+        TopicLoader.load(NEIGHBOUR.bootstrapServers(), new TopicLoadSpec("seen", 8, 1, ByteSize.parse("1MiB")));
+        TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 2, 2, ByteSize.parse("8MiB")));
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 2);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(
@@ -196,11 +196,11 @@ class ZooKeeperMoveIT {
     @Order(2)
     void partitionsMoveThereAndBackAndThereAgain() {
         MovePartitionsHandler mover = rig.mover();
-        witness.phase("moving");
+        witness.beginPhase("moving");
         rig.complete(mover, steps.apply("move-partitions", MovePartitions.class));
-        witness.phase("rolling back");
+        witness.beginPhase("rolling back");
         rig.complete(mover, steps.undo("move-partitions", MovePartitions.class));
-        witness.phase("moving again");
+        witness.beginPhase("moving again");
 
         rig.complete(mover, steps.apply("move-partitions", MovePartitions.class));
 
@@ -244,7 +244,7 @@ class ZooKeeperMoveIT {
     @Test
     @Order(5)
     void clientsThatKnowTheOldBrokersAreFoundByName() {
-        witness.phase("cutover");
+        witness.beginPhase("cutover");
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
         LeaveClients step = steps.apply("cutover", LeaveClients.class);
         BrokerMetricsReader beans = new BrokerMetricsReader();
@@ -262,7 +262,7 @@ class ZooKeeperMoveIT {
     @Test
     @Order(6)
     void theOldBrokersLeave() {
-        witness.phase("retirement");
+        witness.beginPhase("retirement");
         steps.retire("retire-dc_old");
 
         rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
@@ -275,7 +275,7 @@ class ZooKeeperMoveIT {
     @Test
     @Order(7)
     void nothingIsStoppedWhileTheServerLagsThatIsToKeepWhatAllHaveSeen() throws Exception {
-        witness.phase("fork");
+        witness.beginPhase("fork");
         ForkMetadata step = steps.apply("fork-zookeeper", ForkMetadata.class);
         LabNode anchor = server(step, 0);
         anchor.freeze();
@@ -312,7 +312,7 @@ class ZooKeeperMoveIT {
     @Test
     @Order(9)
     void whatBelongsToTheNeighbourIsDeletedOnTheCopyOnly() {
-        witness.phase("clean");
+        witness.beginPhase("clean");
         GuardProbe guard = new GuardProbe(steps.plan(), rig.cluster(), JsonNotes.empty(), new ExternalZnodesGuard());
         try (ZnodeClient tree = ZnodeClient.connect(NEW_SERVERS)) {
             tree.createEphemeral("/only-here");
@@ -328,13 +328,13 @@ class ZooKeeperMoveIT {
         assertThat(evidence).anyMatch(line -> line.contains("separate")).anyMatch(line -> line.contains("[/views]"));
         assertThat(znodes(NEW_SERVERS, "/views")).isZero();
         assertThat(znodes(ENSEMBLE.endpoints(), "/views")).isEqualTo(neighboursZnodes);
-        TopicLoader.load(NEIGHBOUR.bootstrapServers(), new TopicOrder("still-here", 1, 1, ByteSize.parse("1MiB")));
+        TopicLoader.load(NEIGHBOUR.bootstrapServers(), new TopicLoadSpec("still-here", 1, 1, ByteSize.parse("1MiB")));
     }
 
     @Test
     @Order(10)
     void theClusterIsWholeOnItsOwnEnsembleAndNoRecordWasLostDoubledOrPutOutOfOrder() {
-        TopicLoader.load(DESTINATION.bootstrapServers(), new TopicOrder("after", 2, 2, ByteSize.parse("1MiB")));
+        TopicLoader.load(DESTINATION.bootstrapServers(), new TopicLoadSpec("after", 2, 2, ByteSize.parse("1MiB")));
         WitnessedRecords.areFlawless(witness);
     }
 
@@ -364,7 +364,7 @@ class ZooKeeperMoveIT {
     private static LabNode server(ForkMetadata step, int number) {
         return TestLab.lab()
                 .directory()
-                .node(rig.cluster().name().value(), step.servers().get(number).node())
+                .findNode(rig.cluster().name().value(), step.servers().get(number).node())
                 .orElseThrow();
     }
 

@@ -25,7 +25,7 @@ import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction.Change;
 import io.convoy.lab.kafkaclients.TopicLoader;
-import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.TopicLoadSpec;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
@@ -64,8 +64,8 @@ class ZooKeeperPromotionIT {
     private static final String CHROOT = "/visits";
     private static final List<Endpoint> NEW_SERVERS = List.of(
             new Endpoint("127.31.6.1", 2181), new Endpoint("127.31.6.2", 2181), new Endpoint("127.31.6.3", 2181));
-    private static final KafkaLayout SOURCE = KafkaLayout.first("visits", "dc_old", "127.31.4", 1);
-    private static final KafkaLayout DESTINATION = KafkaLayout.first("visits", "dc_new", "127.31.5", 1)
+    private static final KafkaLayout SOURCE = KafkaLayout.newCluster("visits", "dc_old", "127.31.4", 1);
+    private static final KafkaLayout DESTINATION = KafkaLayout.newCluster("visits", "dc_new", "127.31.5", 1)
             .withSettings(Map.of(
                     "default.replication.factor", "1",
                     "offsets.topic.replication.factor", "1",
@@ -96,7 +96,7 @@ class ZooKeeperPromotionIT {
                         "true",
                         "DigestAuthenticationProvider.superDigest",
                         DigestAuthenticationProvider.generateDigest(SUPER)));
-        TestLab.lab().zookeeper(ensemble.cluster(), ensemble.orders()).start();
+        TestLab.lab().defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders()).start();
         rig = rig(Optional.of(secret("right", SUPER)));
         steps = new LabSteps(SharedClusterPlanBuilder.build("lab", move(rig)), rig.cluster());
     }
@@ -176,7 +176,7 @@ class ZooKeeperPromotionIT {
 
         rig.complete(new JoinObserversHandler(), steps.apply("join-zookeeper", JoinObservers.class));
 
-        TestLab.lab().kafka(DESTINATION.cluster(), DESTINATION.orders()).start();
+        TestLab.lab().defineKafkaCluster(DESTINATION.cluster(), DESTINATION.orders()).start();
     }
 
     @Test
@@ -286,7 +286,7 @@ class ZooKeeperPromotionIT {
 
         rig.complete(new LeaveServersHandler(), steps.apply("leave-zookeeper", LeaveServers.class));
 
-        TopicLoader.load(DESTINATION.bootstrapServers(), new TopicOrder("after", 1, 1, ByteSize.parse("1MiB")));
+        TopicLoader.load(DESTINATION.bootstrapServers(), new TopicLoadSpec("after", 1, 1, ByteSize.parse("1MiB")));
         assertThat(TestLab.lab().directory().nodes().stream()
                         .filter(node -> node.description().cluster().equals("visits"))
                         .filter(node -> node.description().software().equals("zookeeper"))

@@ -8,9 +8,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.model.Login;
-import io.convoy.lab.kubernetes.KubernetesApi;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesLab;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,18 +27,18 @@ public final class SecretScenarios implements AutoCloseable {
     private static final String RBAC = "apis/rbac.authorization.k8s.io/v1";
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
 
-    private final KubernetesApi api;
+    private final LabKubernetesClient api;
 
     public SecretScenarios(KubernetesLab lab, Path directory) throws IOException {
         api = lab.oldCluster().api();
-        apply(ResourceKind.SERVICE_ACCOUNT, "reader", "apiVersion: v1, kind: ServiceAccount");
+        apply(LabResourceKind.SERVICE_ACCOUNT, "reader", "apiVersion: v1, kind: ServiceAccount");
         apply(
-                new ResourceKind(RBAC, "roles"),
+                new LabResourceKind(RBAC, "roles"),
                 "reader",
                 "apiVersion: rbac.authorization.k8s.io/v1, kind: Role, rules: [{apiGroups: [''],"
                         + " resources: [secrets], verbs: [get], resourceNames: [app-login, app-missing, app-token, unlisted]}]");
         apply(
-                new ResourceKind(RBAC, "rolebindings"),
+                new LabResourceKind(RBAC, "rolebindings"),
                 "reader",
                 "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding,"
                         + " roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader},"
@@ -46,7 +46,7 @@ public final class SecretScenarios implements AutoCloseable {
         for (String name : List.of("app-login", "app-forbidden", "unlisted")) {
             putLogin(name, "first-password");
         }
-        String token = lab.oldCluster().tokenOf("orders", "reader", Duration.ofHours(1));
+        String token = lab.oldCluster().issueToken("orders", "reader", Duration.ofHours(1));
         Path kubeconfig = Files.writeString(
                 directory.resolve("kubeconfig"),
                 Files.readString(lab.kubeconfig()).replaceFirst("token: \"[^\"]*", "token: \"" + token));
@@ -66,7 +66,7 @@ public final class SecretScenarios implements AutoCloseable {
 
     public void assertEachRefusalNamesItsRemedy() throws IOException {
         api.apply(
-                ResourceKind.SECRET.at("orders", "app-token"),
+                LabResourceKind.SECRET.objectPath("orders", "app-token"),
                 "the-team",
                 new YAMLMapper()
                         .readTree(
@@ -103,14 +103,14 @@ public final class SecretScenarios implements AutoCloseable {
 
     private void putLogin(String name, String password) throws IOException {
         apply(
-                ResourceKind.SECRET,
+                LabResourceKind.SECRET,
                 name,
                 "apiVersion: v1, kind: Secret, stringData: {username: ann, password: " + password + "}");
     }
 
-    private void apply(ResourceKind kind, String name, String fields) throws IOException {
+    private void apply(LabResourceKind kind, String name, String fields) throws IOException {
         api.apply(
-                kind.at("orders", name),
+                kind.objectPath("orders", name),
                 "the-team",
                 new YAMLMapper().readTree("{metadata: {name: " + name + "}, " + fields + "}"));
     }

@@ -27,7 +27,7 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.kubernetes.operators.TestPauses;
 import io.convoy.lab.kubernetes.KubernetesLab;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KubernetesStep.Operator;
@@ -61,13 +61,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class RealKubernetesIT {
 
-    private static final Map<String, ResourceKind> KINDS = Map.of(
-            "K8ssandraCluster", ResourceKind.K8SSANDRA_CLUSTER,
-            "CassandraDatacenter", ResourceKind.CASSANDRA_DATACENTER,
-            "Pod", ResourceKind.POD,
-            "Secret", ResourceKind.SECRET,
-            "Deployment", ResourceKind.DEPLOYMENT,
-            "StorageClass", ResourceKind.STORAGE_CLASS);
+    private static final Map<String, LabResourceKind> KINDS = Map.of(
+            "K8ssandraCluster", LabResourceKind.K8SSANDRA_CLUSTER,
+            "CassandraDatacenter", LabResourceKind.CASSANDRA_DATACENTER,
+            "Pod", LabResourceKind.POD,
+            "Secret", LabResourceKind.SECRET,
+            "Deployment", LabResourceKind.DEPLOYMENT,
+            "StorageClass", LabResourceKind.STORAGE_CLASS);
     private static final Operator OPERATOR = new Operator("k8ssandra-operator", "k8ssandra-operator");
 
     private static KubernetesLab lab;
@@ -93,11 +93,11 @@ class RealKubernetesIT {
         lab.close();
     }
 
-    private static void fill(io.convoy.lab.kubernetes.KubernetesApi api, String file) throws IOException {
+    private static void fill(io.convoy.lab.kubernetes.LabKubernetesClient api, String file) throws IOException {
         for (String namespace : List.of("orders", OPERATOR.namespace())) {
             ObjectNode object = JsonNodeFactory.instance.objectNode();
             object.putObject("metadata").put("name", namespace);
-            api.createIfAbsent(ResourceKind.NAMESPACE.everywhere(), object);
+            api.createIfAbsent(LabResourceKind.NAMESPACE.collectionPath(), object);
         }
         try (InputStream text = Objects.requireNonNull(
                         RealKubernetesIT.class.getResourceAsStream("/io/convoy/kubernetes/" + file), file);
@@ -109,15 +109,15 @@ class RealKubernetesIT {
         }
     }
 
-    private static void apply(io.convoy.lab.kubernetes.KubernetesApi api, ObjectNode document) {
-        ResourceKind kind =
+    private static void apply(io.convoy.lab.kubernetes.LabKubernetesClient api, ObjectNode document) {
+        LabResourceKind kind =
                 Objects.requireNonNull(KINDS.get(document.path("kind").asText()));
         String name = document.at("/metadata/name").asText();
         String namespace = document.at("/metadata/namespace").asText();
-        String path = namespace.isEmpty() ? kind.named(name) : kind.at(namespace, name);
+        String path = namespace.isEmpty() ? kind.clusterScopedPath(name) : kind.objectPath(namespace, name);
         ObjectNode metadata = (ObjectNode) document.path("metadata");
         metadata.remove(List.of("uid", "generation"));
-        if (kind.equals(ResourceKind.DEPLOYMENT)) {
+        if (kind.equals(LabResourceKind.DEPLOYMENT)) {
             ObjectNode spec = (ObjectNode) document.path("spec");
             spec.putObject("selector").putObject("matchLabels").put("app", name);
             ((ObjectNode) spec.path("template"))
@@ -131,7 +131,7 @@ class RealKubernetesIT {
             ((ObjectNode) status).remove("observedGeneration");
             ObjectNode change = JsonNodeFactory.instance.objectNode();
             change.set("status", status);
-            api.merge(path + "/status", change);
+            api.mergePatch(path + "/status", change);
         }
     }
 
@@ -224,7 +224,7 @@ class RealKubernetesIT {
     void aStepWaitsWhileItsTokenHasExpiredAndGoesOnWithANewOne() throws IOException {
         ObjectNode account = JsonNodeFactory.instance.objectNode();
         account.putObject("metadata").put("name", "mover");
-        lab.oldCluster().api().createIfAbsent(ResourceKind.SERVICE_ACCOUNT.in("orders"), account);
+        lab.oldCluster().api().createIfAbsent(LabResourceKind.SERVICE_ACCOUNT.namespacePath("orders"), account);
         String before = Files.readString(lab.kubeconfig());
         try {
             assertThat(askWithTokenFor(Duration.ofMinutes(-10), before).toString())
@@ -263,7 +263,7 @@ class RealKubernetesIT {
     }
 
     private static Outcome askWithTokenFor(Duration life, String kubeconfig) throws IOException {
-        String token = lab.oldCluster().tokenOf("orders", "mover", life);
+        String token = lab.oldCluster().issueToken("orders", "mover", life);
         Files.writeString(lab.kubeconfig(), kubeconfig.replaceFirst("token: \"[^\"]*", "token: \"" + token));
         return ApiErrorPolicy.runPoll(
                 () -> Outcome.done(KubernetesSides.of(orders, clusters).source().api().version()));

@@ -37,23 +37,23 @@ class CassandraWitnessTrial {
         CassandraWitness.createSchema(TestLab.operator(), Map.of("dc_old", 3));
 
         try (CassandraWitness witness = CassandraWitness.start(TestLab.application(), 100)) {
-            await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledged() > 300);
-            witness.phase("restart of a node");
-            source.node("dc-old-2").stop();
-            source.start(source.node("dc-old-2"));
-            witness.phase("after a client cutover");
-            witness.cutOver(TestLab.application().via(List.of("127.11.1.3"), "dc_old"));
-            long atCutover = witness.acknowledged();
-            await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledged() > atCutover + 300);
-            WitnessReport report = witness.report(source.addresses());
+            await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledgedCount() > 300);
+            witness.beginPhase("restart of a node");
+            source.requireNode("dc-old-2").stop();
+            source.startNode(source.requireNode("dc-old-2"));
+            witness.beginPhase("after a client cutover");
+            witness.cutOver(TestLab.application().withDatacenter(List.of("127.11.1.3"), "dc_old"));
+            long atCutover = witness.acknowledgedCount();
+            await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledgedCount() > atCutover + 300);
+            WitnessReport report = witness.stopAndReport(source.addresses());
 
-            System.out.println(report.text());
+            System.out.println(report.describe());
             // On a busy machine the others may lose sight of each other for a moment: errors while the node is away are
             // the cluster's, not the witness's. What was acknowledged must be there all the same.
             assertThat(report.lost() + report.unreadable() + report.missedReads())
-                    .as(report.text())
+                    .as(report.describe())
                     .isZero();
-            assertThat(report.phases().get(2).errors()).as(report.text()).isZero();
+            assertThat(report.phases().get(2).errors()).as(report.describe()).isZero();
             assertThat(report.phases())
                     .extracting(WitnessReport.Phase::name)
                     .containsExactly("start", "restart of a node", "after a client cutover");
@@ -68,7 +68,7 @@ class CassandraWitnessTrial {
         TableDropper.createSchema(TestLab.operator(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, "dc_old", 3));
         AtomicBoolean allowed = new AtomicBoolean();
         AtomicInteger returned = new AtomicInteger();
-        DropPermission permission =
+        SchemaPermitSource permission =
                 (keyspace, table) -> allowed.get() ? Optional.of(returned::incrementAndGet) : Optional.empty();
 
         try (TableDropper dropper = TableDropper.start(TestLab.application(), permission, Duration.ofMillis(200))) {
@@ -81,7 +81,7 @@ class CassandraWitnessTrial {
             setDropGuardrail(true);
             dropper.stop();
 
-            assertThat(dropper.report().errors()).as(dropper.report().text()).isZero();
+            assertThat(dropper.report().errors()).as(dropper.report().describe()).isZero();
             assertThat(returned.get()).isEqualTo((int) (dropper.report().created()
                     + dropper.report().done()
                     + dropper.report().refused()));
@@ -93,7 +93,7 @@ class CassandraWitnessTrial {
         TestLab.source();
         List<LoadProgress> heard = new CopyOnWriteArrayList<>();
 
-        DataLoader.load(TestLab.operator(), LoadOrder.of("shop", 2, "dc_old", ByteSize.parse("24MiB")), heard::add);
+        DataLoader.load(TestLab.operator(), DataLoadSpec.of("shop", 2, "dc_old", ByteSize.parse("24MiB")), heard::add);
 
         assertThat(heard).last().satisfies(last -> {
             assertThat(last.percent()).isEqualTo(100);

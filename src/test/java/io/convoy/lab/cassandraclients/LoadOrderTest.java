@@ -9,10 +9,10 @@ class LoadOrderTest {
 
     @Test
     void theTotalCountsReplicas() {
-        LoadOrder order = LoadOrder.of("shop", 2, "dc_old", ByteSize.parse("96MiB"));
+        DataLoadSpec order = DataLoadSpec.of("shop", 2, "dc_old", ByteSize.parse("96MiB"));
 
         assertThat(order.keyspaces()).extracting(KeyspaceLayout::name).containsExactly("shop_1", "shop_2");
-        assertThat(order.rows() * LoadOrder.ROW_BYTES * 3)
+        assertThat(order.totalRows() * DataLoadSpec.ROW_BYTES * 3)
                 .isEqualTo(ByteSize.parse("96MiB").bytes());
     }
 
@@ -21,7 +21,7 @@ class LoadOrderTest {
         assertThat(KeyspaceLayout.inDatacenter("shop", "dc_old", 3).createStatement())
                 .isEqualTo("CREATE KEYSPACE IF NOT EXISTS shop WITH replication ="
                         + " {'class': 'NetworkTopologyStrategy', 'dc_old': 3}");
-        assertThat(new KeyspaceLayout.Simple("old", 2).replication())
+        assertThat(new KeyspaceLayout.Simple("old", 2).replicationClause())
                 .isEqualTo("{'class': 'SimpleStrategy', 'replication_factor': 2}");
     }
 }

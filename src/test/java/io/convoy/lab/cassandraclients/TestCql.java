@@ -8,7 +8,7 @@ public final class TestCql {
     private TestCql() {}
 
     /** Opens a session whose request timeout is long enough for schema changes. */
-    public static CqlSession open(ClientRoute route) {
-        return route.connect(ClientRoute.SCHEMA_LIMIT);
+    public static CqlSession open(CqlClientConfig route) {
+        return route.connect(CqlClientConfig.SCHEMA_TIMEOUT);
     }
 }

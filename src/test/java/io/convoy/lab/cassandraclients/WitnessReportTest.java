@@ -1,9 +1,9 @@
 package io.convoy.lab.cassandraclients;
 
-import static io.convoy.lab.cassandraclients.WitnessStatements.ROWS_IN_BUCKET;
+import static io.convoy.lab.cassandraclients.WitnessStatements.ROWS_PER_BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.lab.witness.PhaseTimes;
+import io.convoy.lab.witness.PhaseLatencies;
 import io.convoy.lab.witness.WitnessReport;
 import java.util.BitSet;
 import java.util.List;
@@ -19,9 +19,9 @@ class WitnessReportTest {
         acknowledged.set(0, 1_000);
         acknowledged.clear(950);
 
-        FinalReading reading = FinalReading.of(acknowledged, bucket -> allOf(bucket, 42, 250, 950));
+        RowVerification reading = RowVerification.verifyRows(acknowledged, bucket -> allOf(bucket, 42, 250, 950));
 
-        assertThat(reading).isEqualTo(new FinalReading(2, 0));
+        assertThat(reading).isEqualTo(new RowVerification(2, 0));
     }
 
     @Test
@@ -29,19 +29,19 @@ class WitnessReportTest {
         BitSet acknowledged = new BitSet();
         acknowledged.set(512);
 
-        FinalReading reading = FinalReading.of(acknowledged, bucket -> {
-            assertThat(bucket).isEqualTo(512 / ROWS_IN_BUCKET);
+        RowVerification reading = RowVerification.verifyRows(acknowledged, bucket -> {
+            assertThat(bucket).isEqualTo(512 / ROWS_PER_BUCKET);
             return allOf(bucket);
         });
 
-        assertThat(reading).isEqualTo(new FinalReading(0, 0));
+        assertThat(reading).isEqualTo(new RowVerification(0, 0));
     }
 
     @Test
     void aPhaseTellsItsSlowestRequest() {
-        PhaseTimes phase = new PhaseTimes("rebuild");
-        phase.took(TimeUnit.MILLISECONDS.toNanos(10));
-        phase.failed(TimeUnit.MILLISECONDS.toNanos(200));
+        PhaseLatencies phase = new PhaseLatencies("rebuild");
+        phase.recordLatency(TimeUnit.MILLISECONDS.toNanos(10));
+        phase.recordFailure(TimeUnit.MILLISECONDS.toNanos(200));
 
         WitnessReport.Phase report = phase.report();
 
@@ -56,14 +56,14 @@ class WitnessReportTest {
         WitnessReport bad =
                 new WitnessReport(100, 3, 0, 0, 1, List.of("Timeout"), 12.5, List.of(), Map.of("127.1.1.1", 7L));
 
-        assertThat(flawless.json()).contains("\"flawless\" : true", "\"acknowledged\" : 100");
-        assertThat(bad.json()).contains("\"flawless\" : false");
-        assertThat(bad.text()).contains("3 lost", "error: Timeout", "127.1.1.1", "lacks 7 rows");
+        assertThat(flawless.toJson()).contains("\"flawless\" : true", "\"acknowledged\" : 100");
+        assertThat(bad.toJson()).contains("\"flawless\" : false");
+        assertThat(bad.describe()).contains("3 lost", "error: Timeout", "127.1.1.1", "lacks 7 rows");
     }
 
     private static BitSet allOf(int bucket, int... without) {
         BitSet rows = new BitSet();
-        rows.set(bucket * ROWS_IN_BUCKET, (bucket + 1) * ROWS_IN_BUCKET);
+        rows.set(bucket * ROWS_PER_BUCKET, (bucket + 1) * ROWS_PER_BUCKET);
         for (int row : without) {
             rows.clear(row);
         }

@@ -10,7 +10,7 @@ class RecordedProcessTest {
 
     @Test
     void aRunningProcessIsFoundByItsIdAndStart() {
-        assertThat(self.find()).hasValue(ProcessHandle.current());
+        assertThat(self.findHandle()).hasValue(ProcessHandle.current());
     }
 
     @Test

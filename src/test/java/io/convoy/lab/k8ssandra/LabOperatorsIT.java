@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubernetes;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class LabOperatorsIT {
 
     private static final String NAMESPACE = "k8ssandra-operator";
-    private static final String PATH = ResourceKind.K8SSANDRA_CLUSTER.at(NAMESPACE, "shop");
+    private static final String PATH = LabResourceKind.K8SSANDRA_CLUSTER.objectPath(NAMESPACE, "shop");
     private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final String CLUSTER = """
             apiVersion: k8ssandra.io/v1alpha1
@@ -73,12 +73,12 @@ class LabOperatorsIT {
         assertThat(cluster.status().path("error").asText()).isEqualTo("None");
     }
 
-    private static void apply(KubernetesCluster cluster, String datacenters) throws IOException {
+    private static void apply(LabKubernetesCluster cluster, String datacenters) throws IOException {
         JsonNode resource = new YAMLMapper().readTree(CLUSTER.formatted(datacenters));
         cluster.api().apply(PATH, "convoy", resource);
     }
 
-    private static KubernetesObject await(KubernetesCluster cluster, Predicate<KubernetesObject> state) {
+    private static KubernetesObject await(LabKubernetesCluster cluster, Predicate<KubernetesObject> state) {
         return Awaitility.await()
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(500))

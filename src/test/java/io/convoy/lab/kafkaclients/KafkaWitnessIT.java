@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestKafka;
-import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.lab.servers.LabKafkaClientFactory;
 import io.convoy.lab.witness.NumberedRecord;
 import io.convoy.lab.witness.RecordFaults;
 import java.time.Duration;
@@ -36,23 +36,23 @@ class KafkaWitnessIT {
 
         try (KafkaWitness witness = KafkaWitness.start(SOURCE, 200);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", SOURCE));
-                Producer<byte[], byte[]> somebody = new KafkaRoute(SOURCE).producer(Map.of())) {
-            await().atMost(LIMIT).until(() -> witness.delivered() > 200);
+                Producer<byte[], byte[]> somebody = new LabKafkaClientFactory(SOURCE).createProducer(Map.of())) {
+            await().atMost(LIMIT).until(() -> witness.deliveredCount() > 200);
             witness.stop();
             TopicPartition first = new TopicPartition(KafkaWitness.TOPIC, 0);
             answer(admin.deleteRecords(Map.of(first, RecordsToDelete.beforeOffset(5)))
                     .all());
-            somebody.send(new NumberedRecord(1, 7).to(KafkaWitness.TOPIC)).get(2, TimeUnit.MINUTES);
-            KafkaWitnessReport report = witness.report();
+            somebody.send(new NumberedRecord(1, 7).toProducerRecord(KafkaWitness.TOPIC)).get(2, TimeUnit.MINUTES);
+            KafkaWitnessReport report = witness.stopAndReport();
 
-            assertThat(report.faults()).as(report.text()).isEqualTo(new RecordFaults(5, 0, 1, 0, 0));
+            assertThat(report.faults()).as(report.describe()).isEqualTo(new RecordFaults(5, 0, 1, 0, 0));
             assertThat(report.flawless()).isFalse();
         }
     }
 
     @Test
     void aBrokerListensOnItsOwnAddressOnly() throws Exception {
-        LabNode first = TestKafka.source().node("dc-old-1");
+        LabNode first = TestKafka.source().requireNode("dc-old-1");
 
         assertThat(ListeningSockets.of(first.pid().orElseThrow()))
                 .containsExactlyInAnyOrder("127.21.1.1:9092", "127.21.1.1:9093", "127.21.1.1:7199");

@@ -2,9 +2,9 @@ package io.convoy.lab.kafkaclients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.lab.witness.Arrivals;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.NumberedRecord;
-import io.convoy.lab.witness.PhaseTimes;
+import io.convoy.lab.witness.PhaseLatencies;
 import io.convoy.lab.witness.RecordFaults;
 import java.util.BitSet;
 import java.util.List;
@@ -47,14 +47,14 @@ class KafkaWitnessReportTest {
 
     @Test
     void partitionsHaveNumbersOfTheirOwn() {
-        Arrivals arrivals = new Arrivals(2);
+        ReceivedRecords arrivals = new ReceivedRecords(2);
         for (long sent = 0; sent < 6; sent++) {
-            arrivals.add(NumberedRecord.inTurn(sent, 2));
+            arrivals.add(NumberedRecord.nextRoundRobin(sent, 2));
         }
 
         assertThat(arrivals.count()).isEqualTo(6);
         assertThat(arrivals.repeated() + arrivals.outOfOrder()).isZero();
-        assertThat(arrivals.missing(List.of(numbers(3), numbers(4)))).isEqualTo(1);
+        assertThat(arrivals.countMissing(List.of(numbers(3), numbers(4)))).isEqualTo(1);
     }
 
     @Test
@@ -66,23 +66,23 @@ class KafkaWitnessReportTest {
     void theReportSaysInBothFormsWhatWasWrong() {
         KafkaWitnessReport report = report(new RecordFaults(1, 2, 3, 4, 5), 1);
 
-        assertThat(report.json()).contains("\"flawless\" : false", "\"lost\" : 1", "\"slowestMillis\" : 40.");
-        assertThat(report.text())
+        assertThat(report.toJson()).contains("\"flawless\" : false", "\"lost\" : 1", "\"slowestMillis\" : 40.");
+        assertThat(report.describe())
                 .contains(
                         "4 records acknowledged, 1 lost, 2 undelivered, 3 duplicated, 4 out of order, 5 redelivered",
                         "election",
                         "error: TimeoutException");
     }
 
-    private static void assertFault(RecordFaults expected, Arrivals topic, Arrivals delivered) {
+    private static void assertFault(RecordFaults expected, ReceivedRecords topic, ReceivedRecords delivered) {
         RecordFaults faults = faults(topic, delivered);
 
         assertThat(faults).isEqualTo(expected);
         assertThat(report(faults, 0).flawless()).isFalse();
     }
 
-    private static RecordFaults faults(Arrivals topic, Arrivals delivered) {
-        return RecordFaults.between(List.of(numbers(4)), topic, delivered);
+    private static RecordFaults faults(ReceivedRecords topic, ReceivedRecords delivered) {
+        return RecordFaults.compare(List.of(numbers(4)), topic, delivered);
     }
 
     private static BitSet numbers(int count) {
@@ -91,8 +91,8 @@ class KafkaWitnessReportTest {
         return numbers;
     }
 
-    private static Arrivals arrived(int... numbers) {
-        Arrivals arrivals = new Arrivals(1);
+    private static ReceivedRecords arrived(int... numbers) {
+        ReceivedRecords arrivals = new ReceivedRecords(1);
         for (int number : numbers) {
             arrivals.add(new NumberedRecord(0, number));
         }
@@ -100,8 +100,8 @@ class KafkaWitnessReportTest {
     }
 
     private static KafkaWitnessReport report(RecordFaults faults, int errors) {
-        PhaseTimes election = new PhaseTimes("election");
-        election.took(TimeUnit.MILLISECONDS.toNanos(40));
+        PhaseLatencies election = new PhaseLatencies("election");
+        election.recordLatency(TimeUnit.MILLISECONDS.toNanos(40));
         return new KafkaWitnessReport(
                 4,
                 faults,

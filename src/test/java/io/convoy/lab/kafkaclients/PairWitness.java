@@ -1,8 +1,8 @@
 package io.convoy.lab.kafkaclients;
 
-import io.convoy.lab.files.Pause;
-import io.convoy.lab.servers.KafkaRoute;
-import io.convoy.lab.witness.Arrivals;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.servers.LabKafkaClientFactory;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,23 +60,23 @@ public final class PairWitness implements AutoCloseable {
         }
     }
 
-    private PairWitness(KafkaRoute route, int perSecond) {
-        this.partitions = TopicReading.partitions(route, TOPIC);
+    private PairWitness(LabKafkaClientFactory route, int perSecond) {
+        this.partitions = NumberedTopicReader.countPartitions(route, TOPIC);
         this.producer = new WitnessProducer(route, partitions, perSecond, errors);
         readToo(route);
         producer.start();
     }
 
     public static PairWitness start(String bootstrapServers, int perSecond) {
-        return new PairWitness(new KafkaRoute(bootstrapServers), perSecond);
+        return new PairWitness(new LabKafkaClientFactory(bootstrapServers), perSecond);
     }
 
     /** Adds a member of the consumer group in the given cluster. */
     public void readToo(String bootstrapServers) {
-        readToo(new KafkaRoute(bootstrapServers));
+        readToo(new LabKafkaClientFactory(bootstrapServers));
     }
 
-    private void readToo(KafkaRoute route) {
+    private void readToo(LabKafkaClientFactory route) {
         WitnessConsumer consumer = new WitnessConsumer(route, partitions, errors);
         consumers.add(consumer);
         consumer.start();
@@ -84,7 +84,7 @@ public final class PairWitness implements AutoCloseable {
 
     /** Waits for outstanding acknowledgements, and then produces to the given cluster. */
     public void sendTo(String bootstrapServers) {
-        producer.restart(new KafkaRoute(bootstrapServers));
+        producer.restart(new LabKafkaClientFactory(bootstrapServers));
     }
 
     /** Makes the consumer in the first cluster commit its offsets and leave the group. */
@@ -102,7 +102,7 @@ public final class PairWitness implements AutoCloseable {
         }
         stopped = true;
         producer.stop();
-        Pause.until(LAST_DELIVERY_LIMIT, () -> undelivered() == 0);
+        LabWaits.waitUntil(LAST_DELIVERY_LIMIT, () -> undelivered() == 0);
         consumers.forEach(WitnessConsumer::stop);
     }
 
@@ -110,15 +110,15 @@ public final class PairWitness implements AutoCloseable {
         return missing(consumers.stream().map(WitnessConsumer::delivered).toList());
     }
 
-    private long missing(List<Arrivals> arrivals) {
+    private long missing(List<ReceivedRecords> arrivals) {
         return unseen(arrivals).stream().mapToLong(BitSet::cardinality).sum();
     }
 
     /** Returns, for each partition, the acknowledged record numbers that none of the given readers received. */
-    private List<BitSet> unseen(List<Arrivals> arrivals) {
-        List<BitSet> left = producer.acknowledged();
-        for (Arrivals some : arrivals) {
-            List<BitSet> present = some.present(left);
+    private List<BitSet> unseen(List<ReceivedRecords> arrivals) {
+        List<BitSet> left = producer.acknowledgedByPartition();
+        for (ReceivedRecords some : arrivals) {
+            List<BitSet> present = some.findPresent(left);
             for (int partition = 0; partition < left.size(); partition++) {
                 left.get(partition).andNot(present.get(partition));
             }
@@ -133,20 +133,20 @@ public final class PairWitness implements AutoCloseable {
 
     /** Reads the whole topic now, for a cluster that is about to be deleted. */
     public Holding holding(String bootstrapServers) {
-        return new Holding(TopicReading.whole(new KafkaRoute(bootstrapServers), TOPIC));
+        return new Holding(NumberedTopicReader.readAll(new LabKafkaClientFactory(bootstrapServers), TOPIC));
     }
 
     /** Reads the whole topic now, without the records of aborted transactions. */
     public Holding holdingCommitted(String bootstrapServers) {
-        return new Holding(TopicReading.committed(new KafkaRoute(bootstrapServers), TOPIC));
+        return new Holding(NumberedTopicReader.readCommitted(new LabKafkaClientFactory(bootstrapServers), TOPIC));
     }
 
     /** A topic's records at one moment. */
     public static final class Holding {
 
-        private final Arrivals arrivals;
+        private final ReceivedRecords arrivals;
 
-        private Holding(Arrivals arrivals) {
+        private Holding(ReceivedRecords arrivals) {
             this.arrivals = arrivals;
         }
 
@@ -158,8 +158,8 @@ public final class PairWitness implements AutoCloseable {
     /** Stops the witness, and compares what it sent with what the topics hold. */
     public Report report(List<Holding> topics) {
         stop();
-        List<Arrivals> kept = topics.stream().map(topic -> topic.arrivals).toList();
-        List<Arrivals> delivered =
+        List<ReceivedRecords> kept = topics.stream().map(topic -> topic.arrivals).toList();
+        List<ReceivedRecords> delivered =
                 consumers.stream().map(WitnessConsumer::delivered).toList();
         long acknowledged = producer.acknowledgedCount();
         long lost = missing(kept);
@@ -168,10 +168,10 @@ public final class PairWitness implements AutoCloseable {
                 acknowledged,
                 lost,
                 undelivered,
-                kept.stream().mapToLong(Arrivals::count).sum() - (acknowledged - lost),
-                delivered.stream().mapToLong(Arrivals::count).sum() - (acknowledged - undelivered),
-                kept.stream().mapToLong(Arrivals::outOfOrder).sum()
-                        + delivered.stream().mapToLong(Arrivals::outOfOrder).sum(),
+                kept.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - lost),
+                delivered.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - undelivered),
+                kept.stream().mapToLong(ReceivedRecords::outOfOrder).sum()
+                        + delivered.stream().mapToLong(ReceivedRecords::outOfOrder).sum(),
                 errors.count());
     }
 

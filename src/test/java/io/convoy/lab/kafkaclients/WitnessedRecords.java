@@ -12,10 +12,10 @@ public final class WitnessedRecords {
     /** Stops the witness, and asserts that it wrote enough records and that none was lost, duplicated or reordered. */
     public static void areFlawless(KafkaWitness witness) {
         witness.stop();
-        KafkaWitnessReport report = witness.report();
+        KafkaWitnessReport report = witness.stopAndReport();
 
-        System.out.println(report.text());
+        System.out.println(report.describe());
         assertThat(report.acknowledged()).isGreaterThan(ENOUGH);
-        assertThat(report.flawless()).as(report.text()).isTrue();
+        assertThat(report.flawless()).as(report.describe()).isTrue();
     }
 }

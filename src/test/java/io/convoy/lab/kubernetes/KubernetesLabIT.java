@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Timeout;
 class KubernetesLabIT {
 
     private static final String NAMESPACE = "default";
-    private static final String TASKS = ResourceKind.CASSANDRA_TASK.in(NAMESPACE);
+    private static final String TASKS = LabResourceKind.CASSANDRA_TASK.namespacePath(NAMESPACE);
 
-    private final KubernetesCluster cluster = TestKubernetes.lab().newCluster();
-    private final KubernetesApi api = cluster.api();
+    private final LabKubernetesCluster cluster = TestKubernetes.lab().newCluster();
+    private final LabKubernetesClient api = cluster.api();
 
     @Test
     void itRefusesWhatTheDefinitionOfAResourceForbids() throws IOException {
@@ -34,14 +34,14 @@ class KubernetesLabIT {
                 """);
 
         assertThatExceptionOfType(KubernetesClientException.class)
-                .isThrownBy(() -> api.create(ResourceKind.K8SSANDRA_CLUSTER.in(NAMESPACE), resource))
+                .isThrownBy(() -> api.create(LabResourceKind.K8SSANDRA_CLUSTER.namespacePath(NAMESPACE), resource))
                 .withMessageContaining("spec.cassandra.datacenters[0].size in body must be of type integer")
                 .satisfies(refusal -> assertThat(refusal.getCode()).isEqualTo(422));
     }
 
     @Test
     void aTokenLetsInUntilItExpires() {
-        api.createIfAbsent(ResourceKind.SERVICE_ACCOUNT.in(NAMESPACE), named("visitor"));
+        api.createIfAbsent(LabResourceKind.SERVICE_ACCOUNT.namespacePath(NAMESPACE), named("visitor"));
 
         assertThat(refusal(Duration.ofMinutes(5)))
                 .as("known, and without any role")
@@ -50,20 +50,20 @@ class KubernetesLabIT {
     }
 
     private int refusal(Duration life) {
-        KubernetesApi visitor = api.as(cluster.tokenOf(NAMESPACE, "visitor", life));
-        return catchThrowableOfType(KubernetesClientException.class, () -> visitor.list(ResourceKind.POD.in(NAMESPACE)))
+        LabKubernetesClient visitor = api.withToken(cluster.issueToken(NAMESPACE, "visitor", life));
+        return catchThrowableOfType(KubernetesClientException.class, () -> visitor.list(LabResourceKind.POD.namespacePath(NAMESPACE)))
                 .getCode();
     }
 
     @Test
     void aServerThatWasAwayKnowsItsObjectsAndNoOldWatch() {
-        api.createIfAbsent(ResourceKind.SECRET.in(NAMESPACE), named("kept"));
+        api.createIfAbsent(LabResourceKind.SECRET.namespacePath(NAMESPACE), named("kept"));
 
         cluster.stop();
         cluster.start();
 
-        assertThat(api.get(ResourceKind.SECRET.at(NAMESPACE, "kept"))).isPresent();
-        assertThat(api.get(ResourceKind.SECRET.in(NAMESPACE) + "?watch=true&resourceVersion=1&timeoutSeconds=5")
+        assertThat(api.get(LabResourceKind.SECRET.objectPath(NAMESPACE, "kept"))).isPresent();
+        assertThat(api.get(LabResourceKind.SECRET.namespacePath(NAMESPACE) + "?watch=true&resourceVersion=1&timeoutSeconds=5")
                         .orElseThrow()
                         .at("/object/code")
                         .asInt())
@@ -72,9 +72,9 @@ class KubernetesLabIT {
 
     @Test
     void withoutItsWebhookAResourceCannotBeChanged() {
-        Webhook webhook = cluster.openWebhook(
+        ValidatingWebhookServer webhook = cluster.openWebhook(
                 "judge",
-                ResourceKind.CASSANDRA_TASK,
+                LabResourceKind.CASSANDRA_TASK,
                 request -> request.at("/object/metadata/name").asText().equals("bad")
                         ? Optional.of("not this one")
                         : Optional.empty());
@@ -89,7 +89,7 @@ class KubernetesLabIT {
                     .isThrownBy(() -> api.create(TASKS, task("late")))
                     .withMessageContaining("failed calling webhook");
         } finally {
-            api.delete(ResourceKind.WEBHOOK.named("judge"));
+            api.delete(LabResourceKind.WEBHOOK.clusterScopedPath("judge"));
         }
     }
 

@@ -26,9 +26,9 @@ public final class TestKubelet implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final NetClient pods = vertx.createNetClient();
     private final AtomicInteger open = new AtomicInteger();
-    private final KubernetesApi api;
+    private final LabKubernetesClient api;
 
-    public TestKubelet(KubernetesCluster cluster) {
+    public TestKubelet(LabKubernetesCluster cluster) {
         api = cluster.api();
         TestStores keys = new TestStores(Path.of("target", "kubelet")).make("kubelet", List.of(ADDRESS));
         HttpServerOptions options = new HttpServerOptions()
@@ -66,7 +66,7 @@ public final class TestKubelet implements AutoCloseable {
         String[] path = call.path().split("/", -1);
         int port = Integer.parseInt(call.query().replaceAll("\\D", ""));
         call.pause();
-        vertx.executeBlocking(() -> api.get(ResourceKind.POD.at(path[2], path[3]))
+        vertx.executeBlocking(() -> api.get(LabResourceKind.POD.objectPath(path[2], path[3]))
                         .orElseThrow()
                         .at("/status/podIP")
                         .asText())

@@ -10,13 +10,13 @@ import java.util.concurrent.CountDownLatch;
  */
 public final class AbandoningOwner {
 
-    public static final DatacenterLayout LAYOUT = DatacenterLayout.first("abandoned", "dc1", "127.12.1", 1);
+    public static final DatacenterLayout LAYOUT = DatacenterLayout.firstDatacenter("abandoned", "dc1", "127.12.1", 1);
 
     private AbandoningOwner() {}
 
     public static void main(String[] arguments) throws InterruptedException {
         Lab lab = Lab.open(LabHome.standard(), Path.of(arguments[0]));
-        lab.cassandra(LAYOUT.cluster(), LAYOUT.orders()).start();
+        lab.defineCassandraCluster(LAYOUT.cluster(), LAYOUT.orders()).start();
         new CountDownLatch(1).await();
     }
 }

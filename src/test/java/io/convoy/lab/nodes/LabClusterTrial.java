@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.kafkaclients.ListeningSockets;
-import io.convoy.lab.servers.CassandraLook;
+import io.convoy.lab.servers.LabCassandraProbe;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,8 +20,8 @@ class LabClusterTrial {
         LabCluster source = TestLab.source();
 
         for (LabNode node : source.nodes()) {
-            assertThat(new CassandraLook(node.address()).operationMode()).hasValue("NORMAL");
-            assertThat(new CassandraLook(node.address()).storageService("LiveNodes"))
+            assertThat(new LabCassandraProbe(node.address()).readOperationMode()).hasValue("NORMAL");
+            assertThat(new LabCassandraProbe(node.address()).readStorageServiceAttribute("LiveNodes"))
                     .hasValueSatisfying(live ->
                             assertThat((List<?>) live).map(Object::toString).containsAll(source.addresses()));
         }
@@ -31,8 +31,8 @@ class LabClusterTrial {
     void noTwoNodesHaveTheSameToken() {
         LabCluster source = TestLab.source();
 
-        Map<?, ?> owners = (Map<?, ?>) new CassandraLook(source.nodes().get(0).address())
-                .storageService("TokenToEndpointMap")
+        Map<?, ?> owners = (Map<?, ?>) new LabCassandraProbe(source.nodes().get(0).address())
+                .readStorageServiceAttribute("TokenToEndpointMap")
                 .orElseThrow();
         for (LabNode node : source.nodes()) {
             assertThat(Collections.frequency(owners.values(), node.address())).isEqualTo(4);
@@ -42,24 +42,24 @@ class LabClusterTrial {
     @Test
     void aKilledNodeComesBackOnItsData() {
         LabCluster source = TestLab.source();
-        LabNode third = source.node("dc-old-3");
+        LabNode third = source.requireNode("dc-old-3");
         Object before =
-                new CassandraLook(third.address()).storageService("LocalHostId").orElseThrow();
+                new LabCassandraProbe(third.address()).readStorageServiceAttribute("LocalHostId").orElseThrow();
 
         third.kill();
         assertThat(third.isRunning()).isFalse();
-        source.start(third);
+        source.startNode(third);
 
-        assertThat(new CassandraLook(third.address()).storageService("LocalHostId"))
+        assertThat(new LabCassandraProbe(third.address()).readStorageServiceAttribute("LocalHostId"))
                 .hasValue(before);
     }
 
     @Test
     void aFrozenNodeDoesNotAnswerUntilItIsThawed() {
-        LabNode third = TestLab.source().node("dc-old-3");
+        LabNode third = TestLab.source().requireNode("dc-old-3");
 
         third.freeze();
-        assertThat(new CassandraLook(third.address()).operationMode()).isEmpty();
+        assertThat(new LabCassandraProbe(third.address()).readOperationMode()).isEmpty();
         assertThat(third.isRunning()).isTrue();
         third.thaw();
 
@@ -68,7 +68,7 @@ class LabClusterTrial {
 
     @Test
     void aNodeListensOnItsOwnAddressOnly() throws Exception {
-        LabNode first = TestLab.source().node("dc-old-1");
+        LabNode first = TestLab.source().requireNode("dc-old-1");
 
         assertThat(ListeningSockets.of(first.pid().orElseThrow()))
                 .containsExactlyInAnyOrder("127.11.1.1:9042", "127.11.1.1:7000", "127.11.1.1:7199");
@@ -76,9 +76,9 @@ class LabClusterTrial {
 
     @Test
     void aTakenPortIsNamedBeforeTheStart() {
-        LabNode running = TestLab.source().node("dc-old-1");
-        DatacenterLayout same = DatacenterLayout.first("rival", "dc1", "127.11.1", 1);
-        LabCluster rival = TestLab.lab().cassandra(same.cluster(), same.orders());
+        LabNode running = TestLab.source().requireNode("dc-old-1");
+        DatacenterLayout same = DatacenterLayout.firstDatacenter("rival", "dc1", "127.11.1", 1);
+        LabCluster rival = TestLab.lab().defineCassandraCluster(same.cluster(), same.orders());
 
         assertThatThrownBy(rival::start)
                 .isInstanceOf(LabException.class)

@@ -50,11 +50,11 @@ class LabKafkaTrial {
 
     @Test
     void aKilledBrokerComesBackOnItsData() {
-        LabNode third = TestKafka.source().node("dc-old-3");
+        LabNode third = TestKafka.source().requireNode("dc-old-3");
 
         third.kill();
         assertThat(third.isRunning()).isFalse();
-        TestKafka.source().start(third);
+        TestKafka.source().startNode(third);
 
         assertThat(third.isReady()).isTrue();
     }

@@ -3,8 +3,8 @@ package io.convoy.lab.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.files.Launch;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.ServerLaunch;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.software.LabHome;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
@@ -21,7 +21,7 @@ class LabProvisionerTest {
 
     @Test
     void aNodeThatWasNeverOrderedIsAbsent() {
-        assertThat(provisioner().look(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
+        assertThat(provisioner().readState(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
         assertThat(provisioner().stop(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
         assertThat(provisioner().retire(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
     }
@@ -35,26 +35,26 @@ class LabProvisionerTest {
 
     @Test
     void aNodeWhoseProcessIsNotThereIsStopped() {
-        LabNode node = directory().nodeFor(order("cassandra"));
+        LabNode node = directory().registerNode(order("cassandra"));
 
-        assertThat(provisioner().look(order("cassandra"))).isEqualTo(new ProvisionState.Stopped(node.address()));
+        assertThat(provisioner().readState(order("cassandra"))).isEqualTo(new ProvisionState.Stopped(node.address()));
     }
 
     @Test
     void aLaunchThatNobodyCouldFinishIsTriedAgainAndThenGivenUp() {
-        LabNode node = directory().nodeFor(order("cassandra"));
+        LabNode node = directory().registerNode(order("cassandra"));
 
-        StoredFile.replace(node.directory().launch(), Launch.intended("orders/n1", 1));
-        assertThat(provisioner().look(order("cassandra"))).isInstanceOf(ProvisionState.Underway.class);
+        LabFiles.writeAtomically(node.directory().launchFile(), ServerLaunch.prepare("orders/n1", 1));
+        assertThat(provisioner().readState(order("cassandra"))).isInstanceOf(ProvisionState.Underway.class);
 
-        StoredFile.replace(node.directory().launch(), Launch.intended("orders/n1", 5));
-        assertThat(provisioner().look(order("cassandra"))).isInstanceOf(ProvisionState.Failed.class);
+        LabFiles.writeAtomically(node.directory().launchFile(), ServerLaunch.prepare("orders/n1", 5));
+        assertThat(provisioner().readState(order("cassandra"))).isInstanceOf(ProvisionState.Failed.class);
     }
 
     @Test
     void anAddressOnceGivenIsRememberedByTheNodesDirectory() {
-        LabNode first = directory().nodeFor(order("cassandra"));
-        LabNode again = directory().nodeFor(order("cassandra"));
+        LabNode first = directory().registerNode(order("cassandra"));
+        LabNode again = directory().registerNode(order("cassandra"));
 
         assertThat(again.address()).isEqualTo(first.address());
         assertThat(directory().nodes()).extracting(LabNode::name).containsExactly("n1");
@@ -62,10 +62,10 @@ class LabProvisionerTest {
 
     @Test
     void aNodeOfAnEarlierBuildIsACassandra() {
-        LabNode node = directory().nodeFor(order("cassandra"));
-        String text = StoredFile.read(node.directory().description()).orElseThrow();
+        LabNode node = directory().registerNode(order("cassandra"));
+        String text = LabFiles.read(node.directory().descriptionFile()).orElseThrow();
 
-        StoredFile.replace(node.directory().description(), text.replaceFirst("\"software\" : \"cassandra\",", ""));
+        LabFiles.writeAtomically(node.directory().descriptionFile(), text.replaceFirst("\"software\" : \"cassandra\",", ""));
 
         assertThat(directory().nodes())
                 .extracting(known -> known.description().software())
@@ -74,8 +74,8 @@ class LabProvisionerTest {
 
     @Test
     void aKafkaNodeStandsInTheBlockOfTheControllersThatItJoins() {
-        NodeOrder order = KafkaLayout.first("payments", "dc_old", "127.44.1", 3)
-                .beside("dc_new", "127.44.2", 1)
+        NodeOrder order = KafkaLayout.newCluster("payments", "dc_old", "127.44.1", 3)
+                .additionalDatacenter("dc_new", "127.44.2", 1)
                 .orders()
                 .get(0);
         NodeOrder unplaced = new NodeOrder(
@@ -87,7 +87,7 @@ class LabProvisionerTest {
                 order.version(),
                 Map.of("controller.quorum.bootstrap.servers", "127.44.1.1:9093,127.44.1.2:9093"));
 
-        assertThat(directory().nodeFor(unplaced).address()).isEqualTo("127.44.2.1");
+        assertThat(directory().registerNode(unplaced).address()).isEqualTo("127.44.2.1");
     }
 
     private LabProvisioner provisioner() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.servers.CassandraLook;
+import io.convoy.lab.servers.LabCassandraProbe;
 import io.convoy.lab.servers.TestClusterSettings;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
@@ -23,7 +23,7 @@ class LabProvisionerTrial {
             new NodeOrder.Placement("dc1", "r1", Optional.empty()),
             Optional.empty(),
             "cassandra",
-            LabCluster.USUAL_VERSION,
+            LabCluster.DEFAULT_VERSION,
             TestClusterSettings.of("provisioned", List.of(NodeOrder.ADDRESS_PLACEHOLDER)));
 
     @Test
@@ -32,22 +32,22 @@ class LabProvisionerTrial {
         LabProvisioner second = TestLab.provisioner();
 
         ProvisionState provided = until(ProvisionState.Present.class, first::provide);
-        Object host = new CassandraLook(node().address())
-                .storageService("LocalHostId")
+        Object host = new LabCassandraProbe(node().address())
+                .readStorageServiceAttribute("LocalHostId")
                 .orElseThrow();
         assertThat(second.provide(ORDER)).isEqualTo(provided);
 
         until(ProvisionState.Stopped.class, second::stop);
         assertThat(until(ProvisionState.Present.class, second::provide)).isEqualTo(provided);
-        assertThat(new CassandraLook(node().address()).storageService("LocalHostId"))
+        assertThat(new LabCassandraProbe(node().address()).readStorageServiceAttribute("LocalHostId"))
                 .hasValue(host);
 
         assertThat(until(ProvisionState.Absent.class, first::retire)).isEqualTo(new ProvisionState.Absent());
-        assertThat(second.look(ORDER)).isEqualTo(new ProvisionState.Absent());
+        assertThat(second.readState(ORDER)).isEqualTo(new ProvisionState.Absent());
     }
 
     private static LabNode node() {
-        return TestLab.lab().directory().node("provisioned", "provisioned-1").orElseThrow();
+        return TestLab.lab().directory().findNode("provisioned", "provisioned-1").orElseThrow();
     }
 
     private static ProvisionState until(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.RecordedProcess;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.software.LabHome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +33,10 @@ class LabTest {
     @Test
     void aLabWhoseOwnerIsDeadIsTakenOver() {
         Path root = temporary.resolve("lab");
-        StoredFile.replace(root.resolve("owner.json"), DEAD);
+        LabFiles.writeAtomically(root.resolve("owner.json"), DEAD);
 
         try (Lab lab = Lab.open(home(), root)) {
-            assertThat(StoredFile.read(lab.directory().owner(), RecordedProcess.class))
+            assertThat(LabFiles.read(lab.directory().ownerFile(), RecordedProcess.class))
                     .hasValueSatisfying(owner -> assertThat(owner.isAlive()).isTrue());
         }
     }
@@ -44,19 +44,19 @@ class LabTest {
     @Test
     void openingALabSweepsAnotherWhoseOwnerIsDead() {
         LabDirectory abandoned = new LabDirectory(temporary.resolve("abandoned"));
-        new LabRegister(home()).add(abandoned);
-        StoredFile.replace(abandoned.owner(), DEAD);
+        new LabRegistry(home()).add(abandoned);
+        LabFiles.writeAtomically(abandoned.ownerFile(), DEAD);
 
         Lab.open(home(), temporary.resolve("lab")).close();
 
-        assertThat(abandoned.owner()).doesNotExist();
+        assertThat(abandoned.ownerFile()).doesNotExist();
     }
 
     @Test
     void aClosedLabLeavesNothingBehindInTheRegister() throws Exception {
         Lab.open(home(), temporary.resolve("lab")).close();
 
-        try (var entries = Files.list(home().register())) {
+        try (var entries = Files.list(home().registryDirectory())) {
             assertThat(entries).isEmpty();
         }
     }

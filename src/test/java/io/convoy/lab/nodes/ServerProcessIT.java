@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.Launch;
-import io.convoy.lab.files.NodeDirectory;
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.ServerLaunch;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.servers.ServerCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +28,12 @@ class ServerProcessIT {
     @TempDir
     Path temporary;
 
-    private NodeDirectory directory = new NodeDirectory(Path.of("unset", "unset"));
+    private LabNodeDirectory directory = new LabNodeDirectory(Path.of("unset", "unset"));
     private ServerProcess process = new ServerProcess(directory);
 
     @BeforeEach
     void prepare() {
-        directory = new NodeDirectory(temporary.resolve("orders").resolve("orders-1"));
+        directory = new LabNodeDirectory(temporary.resolve("orders").resolve("orders-1"));
         directory.create();
         process = new ServerProcess(directory);
     }
@@ -63,21 +63,21 @@ class ServerProcessIT {
     @Test
     void aProcessWhoseStarterDiedBeforeWritingItDownIsFoundByItsMark() {
         ProcessHandle started = process.start(WAITING, 1);
-        Launch launch = process.launch().orElseThrow();
-        StoredFile.replace(directory.launch(), new Launch(launch.id(), launch.mark(), 1, false, false, null));
+        ServerLaunch launch = process.lastLaunch().orElseThrow();
+        LabFiles.writeAtomically(directory.launchFile(), new ServerLaunch(launch.id(), launch.mark(), 1, false, false, null));
 
-        assertThat(new ServerProcess(directory).find()).hasValue(started);
+        assertThat(new ServerProcess(directory).findHandle()).hasValue(started);
     }
 
     @Test
     void aLaunchThatNeverToldItsProcessIsVoided() {
-        Launch lost = Launch.intended(directory.label(), 1);
-        StoredFile.replace(directory.launch(), lost);
+        ServerLaunch lost = ServerLaunch.prepare(directory.label(), 1);
+        LabFiles.writeAtomically(directory.launchFile(), lost);
 
         process.start(WAITING, 2);
 
-        assertThat(directory.processIdOf(lost)).hasContent("void");
-        assertThat(process.launch())
+        assertThat(directory.pidFileOf(lost)).hasContent("void");
+        assertThat(process.lastLaunch())
                 .hasValueSatisfying(launch -> assertThat(launch.id()).isNotEqualTo(lost.id()));
     }
 
@@ -98,8 +98,8 @@ class ServerProcessIT {
 
         process.kill();
 
-        assertThat(process.endsWithin(Duration.ZERO)).isTrue();
-        assertThat(process.launch())
+        assertThat(process.awaitExit(Duration.ZERO)).isTrue();
+        assertThat(process.lastLaunch())
                 .hasValueSatisfying(launch -> assertThat(launch.stopAsked()).isTrue());
     }
 }

@@ -13,13 +13,13 @@ public final class TestKafka {
      * dc_old-r1} to {@code -r3}.
      */
     public static final KafkaLayout SOURCE =
-            KafkaLayout.first("payments", "dc_old", "127.21.1", 3).withJmx();
+            KafkaLayout.newCluster("payments", "dc_old", "127.21.1", 3).withJmx();
 
     /**
      * The destination has three brokers that are also observers of the quorum. Their node ids are 101 to 103, in the
      * racks {@code dc_new-r1} to {@code -r3}.
      */
-    public static final KafkaLayout DESTINATION = SOURCE.beside("dc_new", "127.21.2", 3)
+    public static final KafkaLayout DESTINATION = SOURCE.additionalDatacenter("dc_new", "127.21.2", 3)
             .withSettings(Map.of("replica.fetch.backoff.ms", "50", "replica.fetch.wait.max.ms", "100"));
 
     private static @Nullable LabCluster source;
@@ -30,7 +30,7 @@ public final class TestKafka {
     public static synchronized LabCluster source() {
         LabCluster running = source;
         if (running == null) {
-            running = TestLab.lab().kafka(SOURCE.cluster(), SOURCE.orders());
+            running = TestLab.lab().defineKafkaCluster(SOURCE.cluster(), SOURCE.orders());
             running.start();
             source = running;
         }
@@ -40,7 +40,7 @@ public final class TestKafka {
     /** Starts the source with a static controller quorum. This cluster is not shared, so the test must delete it. */
     public static synchronized void staticSource() {
         KafkaLayout layout = SOURCE.withStaticQuorum();
-        TestLab.lab().kafka(layout.cluster(), layout.orders()).start();
+        TestLab.lab().defineKafkaCluster(layout.cluster(), layout.orders()).start();
     }
 
     /** Returns the orders for the destination's nodes, for {@link TestLab#provisioner()} or for a plan. */
@@ -51,7 +51,7 @@ public final class TestKafka {
     /** Starts the destination's brokers, which join the source, and returns them. */
     public static LabCluster destination() {
         source();
-        LabCluster destination = TestLab.lab().kafka(DESTINATION.cluster(), DESTINATION.orders());
+        LabCluster destination = TestLab.lab().defineKafkaCluster(DESTINATION.cluster(), DESTINATION.orders());
         destination.start();
         return destination;
     }

@@ -1,7 +1,7 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.cassandraclients.ClientRoute;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.software.LabHome;
 import io.convoy.provision.NodeOrder;
@@ -25,14 +25,14 @@ public final class TestLab {
             Path.of(System.getProperty("it.directory", "target")).toAbsolutePath();
 
     public static final ClusterName CLUSTER = new ClusterName("orders");
-    public static final DatacenterLayout SOURCE = DatacenterLayout.first(CLUSTER.value(), "dc_old", "127.11.1", 3)
+    public static final DatacenterLayout SOURCE = DatacenterLayout.firstDatacenter(CLUSTER.value(), "dc_old", "127.11.1", 3)
             .withSettings(Map.of("network_authorizer", "CassandraNetworkAuthorizer"));
 
     /**
      * The layout of the target datacenter. Start its nodes with {@link #lab()}{@code .cassandra(CLUSTER,
      * TARGET.orders())} or with the provisioner.
      */
-    public static final DatacenterLayout TARGET = SOURCE.beside("dc_new", "127.11.2", 3);
+    public static final DatacenterLayout TARGET = SOURCE.additionalDatacenter("dc_new", "127.11.2", 3);
 
     private static @Nullable Lab lab;
     private static @Nullable LabCluster source;
@@ -44,7 +44,7 @@ public final class TestLab {
         Lab opened = lab;
         if (opened == null) {
             opened = Lab.open(LabHome.standard(), DIRECTORY.resolve("lab"));
-            opened.clear();
+            opened.deleteAllNodes();
             lab = opened;
         }
         return opened;
@@ -57,9 +57,9 @@ public final class TestLab {
     public static synchronized LabCluster source() {
         LabCluster running = source;
         if (running == null) {
-            running = lab().cassandra(CLUSTER, SOURCE.orders());
+            running = lab().defineCassandraCluster(CLUSTER, SOURCE.orders());
             running.start();
-            LabAccounts.create(running, SOURCE.datacenter());
+            LabAccounts.createRoles(running, SOURCE.datacenter());
             source = running;
         }
         return running;
@@ -79,7 +79,7 @@ public final class TestLab {
     /** Starts the given number of nodes in {@code dc_new}, from 127.11.2.1 upwards, and returns them. */
     public static LabCluster target(int nodes) {
         source();
-        LabCluster target = lab().cassandra(CLUSTER, TARGET.orders().subList(0, nodes));
+        LabCluster target = lab().defineCassandraCluster(CLUSTER, TARGET.orders().subList(0, nodes));
         target.start();
         return target;
     }
@@ -90,18 +90,18 @@ public final class TestLab {
     }
 
     /** Returns the settings for connecting to the source as a superuser. */
-    public static ClientRoute operator() {
-        return LabAccounts.operator(SOURCE.addresses(), SOURCE.datacenter());
+    public static CqlClientConfig operator() {
+        return LabAccounts.operatorLogin(SOURCE.addresses(), SOURCE.datacenter());
     }
 
     /** Returns the settings for connecting to the source with an ordinary role. */
-    public static ClientRoute application() {
-        return LabAccounts.application(SOURCE.addresses(), SOURCE.datacenter());
+    public static CqlClientConfig application() {
+        return LabAccounts.applicationLogin(SOURCE.addresses(), SOURCE.datacenter());
     }
 
     /** Returns the orders for three nodes in one rack of a new datacenter of the source cluster. */
     public static List<NodeOrder> inOneRack(String datacenter, String rack) {
-        return SOURCE.beside(datacenter, "127.11.3", 3).orders().stream()
+        return SOURCE.additionalDatacenter(datacenter, "127.11.3", 3).orders().stream()
                 .map(order -> new NodeOrder(
                         order.cluster(),
                         order.node(),

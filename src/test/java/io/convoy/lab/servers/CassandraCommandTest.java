@@ -3,7 +3,7 @@ package io.convoy.lab.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.NodeDirectory;
+import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJars;
@@ -41,9 +41,9 @@ class CassandraCommandTest {
 
     @Test
     void theServerIsStartedByTheDaemonThatOpensJmxOnTheNodesAddress() {
-        ServerCommand command = CassandraCommand.of(NODE, directory(), software(Optional.empty()), List.of());
+        ServerCommand command = CassandraCommandLine.prepare(NODE, directory(), software(Optional.empty()), List.of());
 
-        assertThat(command.afterMark())
+        assertThat(command.arguments())
                 .containsSequence(LoopbackDaemon.class.getName(), "127.11.1.1", "7199")
                 .endsWith("org.apache.cassandra.service.CassandraDaemon");
     }
@@ -64,26 +64,26 @@ class CassandraCommandTest {
 
     @Test
     void theCommandLineStaysShortEnoughToRecogniseAProcessBy() {
-        ServerCommand command = CassandraCommand.of(NODE, directory(), software(Optional.empty()), List.of());
+        ServerCommand command = CassandraCommandLine.prepare(NODE, directory(), software(Optional.empty()), List.of());
 
-        assertThat(String.join(" ", command.afterMark())).hasSizeLessThan(1_000).endsWith(".CassandraDaemon");
+        assertThat(String.join(" ", command.arguments())).hasSizeLessThan(1_000).endsWith(".CassandraDaemon");
     }
 
     private String arguments(Optional<Path> classArchive) throws IOException {
-        CassandraCommand.of(
+        CassandraCommandLine.prepare(
                 NODE,
                 directory(),
                 software(classArchive),
-                software(classArchive).sharing());
-        return Files.readString(new CassandraFiles(directory()).javaArguments());
+                software(classArchive).useArchiveOptions());
+        return Files.readString(new LabCassandraFiles(directory()).javaArguments());
     }
 
-    private NodeDirectory directory() {
-        return new NodeDirectory(temporary.resolve("orders").resolve("orders-1"));
+    private LabNodeDirectory directory() {
+        return new LabNodeDirectory(temporary.resolve("orders").resolve("orders-1"));
     }
 
     private static ServerSoftware software(Optional<Path> classArchive) {
-        ServerJars jars = new ServerJars(ServerArtifact.cassandra("5.0.9"), List.of(Path.of("/jars/a.jar")));
+        ServerJars jars = new ServerJars(ServerArtifact.forCassandra("5.0.9"), List.of(Path.of("/jars/a.jar")));
         return new ServerSoftware(jars, Path.of("/java/bin/java"), classArchive);
     }
 }

@@ -55,6 +55,6 @@ class CassandraYamlTest {
         NodeDescription node =
                 new NodeDescription("orders", "orders-3", "dc_old", "r3", "127.11.1.3", "5.0.9", settings);
         return (Map<String, Object>) new Load(LoadSettings.builder().build())
-                .loadFromString(CassandraYaml.render(node).get("cassandra.yaml"));
+                .loadFromString(LabCassandraConfig.renderFiles(node).get("cassandra.yaml"));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.NodeDirectory;
+import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJars;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KafkaPropertiesTest {
 
-    private static final KafkaLayout FIRST = KafkaLayout.first("payments", "dc_old", "127.21.1", 3);
+    private static final KafkaLayout FIRST = KafkaLayout.newCluster("payments", "dc_old", "127.21.1", 3);
 
     @TempDir
     Path temporary;
@@ -61,7 +61,7 @@ class KafkaPropertiesTest {
     void foundersAreFormattedWithAllOfThemAndJoinersWithNone() {
         List<String> founder = words(FIRST.orders().get(0));
         List<String> joiner =
-                words(FIRST.beside("dc_new", "127.21.2", 3).orders().get(0));
+                words(FIRST.additionalDatacenter("dc_new", "127.21.2", 3).orders().get(0));
 
         assertThat(founder)
                 .last()
@@ -73,7 +73,7 @@ class KafkaPropertiesTest {
 
     @Test
     void aStaticQuorumNeedsNoFlag() {
-        KafkaLayout joining = FIRST.beside("dc_new", "127.21.2", 1)
+        KafkaLayout joining = FIRST.additionalDatacenter("dc_new", "127.21.2", 1)
                 .withSettings(Map.of("controller.quorum.voters", "1@127.21.1.1:9093"));
 
         assertThat(words(joining.orders().get(0))).noneMatch(word -> word.endsWith("controllers"));
@@ -119,17 +119,17 @@ class KafkaPropertiesTest {
     }
 
     private List<String> words(NodeOrder order) {
-        ServerJars jars = new ServerJars(ServerArtifact.kafka("4.3.1"), List.of(Path.of("/jars/a.jar")));
+        ServerJars jars = new ServerJars(ServerArtifact.forKafka("4.3.1"), List.of(Path.of("/jars/a.jar")));
         ServerSoftware software = new ServerSoftware(jars, Path.of("/java/bin/java"), Optional.empty());
-        return new KafkaKind()
-                .command(node(order), directory(), software, software.sharing())
-                .afterMark();
+        return new KafkaServerKind()
+                .prepareCommand(node(order), directory(), software, software.useArchiveOptions())
+                .arguments();
     }
 
     private Map<String, String> render(NodeOrder order) throws IOException {
         Properties properties = new Properties();
         properties.load(new StringReader(Objects.requireNonNull(
-                KafkaProperties.brokerFiles(node(order), directory()).get("server.properties"))));
+                LabKafkaConfig.brokerFiles(node(order), directory()).get("server.properties"))));
         return properties.stringPropertyNames().stream()
                 .collect(java.util.stream.Collectors.toMap(key -> key, properties::getProperty));
     }
@@ -138,7 +138,7 @@ class KafkaPropertiesTest {
         return NodeDescription.of(order, order.address().orElseThrow());
     }
 
-    private NodeDirectory directory() {
-        return new NodeDirectory(temporary.resolve("payments").resolve("dc-old-1"));
+    private LabNodeDirectory directory() {
+        return new LabNodeDirectory(temporary.resolve("payments").resolve("dc-old-1"));
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.lab.software;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.convoy.lab.files.StoredFile;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.nodes.AbandoningOwner;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabProvisioner;
@@ -23,20 +23,20 @@ class LabOwnershipIT {
         NodeOrder order = AbandoningOwner.LAYOUT.orders().get(0);
         LabProvisioner onlooker = new LabProvisioner(LabHome.standard(), ROOT);
         ProvisionState present = new ProvisionState.Present("127.12.1.1");
-        StoredFile.deleteTree(ROOT);
+        LabFiles.deleteTree(ROOT);
 
         Process owner = abandoningOwner();
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
                     assertThat(owner.isAlive()).isTrue();
-                    return onlooker.look(order).equals(present);
+                    return onlooker.readState(order).equals(present);
                 });
         owner.destroyForcibly().onExit().join();
 
-        assertThat(onlooker.look(order)).isEqualTo(present);
+        assertThat(onlooker.readState(order)).isEqualTo(present);
         Lab.open(LabHome.standard(), Path.of("target", "lab-of-the-next")).close();
-        assertThat(onlooker.look(order)).isEqualTo(new ProvisionState.Stopped("127.12.1.1"));
+        assertThat(onlooker.readState(order)).isEqualTo(new ProvisionState.Stopped("127.12.1.1"));
     }
 
     private static Process abandoningOwner() throws IOException {

@@ -65,13 +65,13 @@ class ManualProvisionerTest {
         assertThat(whileListening(19_094, () -> manual.stop(old(EVENTS, "kafka"))))
                 .isInstanceOfSatisfying(ActionRequired.class, action -> assertThat(action.instruction())
                         .contains("keep its data", "port 19094"));
-        assertThat(whileListening(12_181, () -> manual.look(old(EVENTS, "zookeeper"))))
+        assertThat(whileListening(12_181, () -> manual.readState(old(EVENTS, "zookeeper"))))
                 .isEqualTo(new ProvisionState.Present(ADDRESS));
     }
 
     @Test
     void aControllerThatIsNoBrokerIsSeenToRun() throws IOException {
-        assertThat(whileListening(9093, () -> manual.look(old(PAYMENTS, "kafka"))))
+        assertThat(whileListening(9093, () -> manual.readState(old(PAYMENTS, "kafka"))))
                 .isEqualTo(new ProvisionState.Present(ADDRESS));
     }
 
@@ -79,7 +79,7 @@ class ManualProvisionerTest {
     void aClosedPortNeverCountsAsDeleted() {
         NodeOrder order = old(EVENTS, "kafka");
 
-        assertThat(manual.look(order)).isEqualTo(new ProvisionState.Stopped(ADDRESS));
+        assertThat(manual.readState(order)).isEqualTo(new ProvisionState.Stopped(ADDRESS));
         assertThat(manual.retire(order))
                 .isInstanceOfSatisfying(ActionRequired.class, action -> assertThat(action.confirmable())
                         .isTrue());

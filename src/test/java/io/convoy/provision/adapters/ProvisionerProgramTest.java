@@ -65,7 +65,7 @@ class ProvisionerProgramTest {
 
         assertThat(named("").environment().variables()).isEqualTo(Map.of("CLOUD_PROJECT", "acme", "ZONE", "b"));
         assertThat(named("echo \"$ZONE/$HOME/$EVENTS_CQL\" >&2; echo '{\"state\": \"absent\"}'")
-                        .look(ORDER)
+                        .readState(ORDER)
                         .diagnostics())
                 .isEqualTo("b//");
     }

@@ -1,0 +1,164 @@
+package io.convoy.cli.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.base.ClusterName;
+import io.convoy.cli.client.ApiErrorException;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.hooks.delivery.Delivery.DeliveryVerdict;
+import io.convoy.lab.cassandraclients.CassandraWitness;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.SchemaPermitSource;
+import io.convoy.lab.cassandraclients.DropReport;
+import io.convoy.lab.cassandraclients.TableDropper;
+import io.convoy.lab.witness.WitnessReport;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * The clients of a demo Cassandra cluster during its migration: an application that writes and reads, and a job that
+ * creates and drops tables.
+ */
+final class CassandraDemoWorkload implements DemoWorkload {
+
+    private static final Logger LOG = Logger.getLogger(CassandraDemoWorkload.class);
+    /**
+     * The rate of both writes and reads. It is high enough to notice every outage and low enough for two cores that run
+     * eight servers.
+     */
+    private static final int REQUESTS_PER_SECOND = 15;
+
+    /** Drops are infrequent, because each makes every node flush every table. */
+    private static final Duration DROP_INTERVAL = Duration.ofSeconds(12);
+
+    private final CassandraWitness witness;
+    private final TableDropper dropper;
+    private final CqlClientConfig sourceRoute;
+    private final Supplier<CqlClientConfig> targetRoute;
+
+    private CassandraDemoWorkload(
+            CassandraWitness witness, TableDropper dropper, CqlClientConfig sourceRoute, Supplier<CqlClientConfig> targetRoute) {
+        this.witness = witness;
+        this.dropper = dropper;
+        this.sourceRoute = sourceRoute;
+        this.targetRoute = targetRoute;
+    }
+
+    /**
+     * Starts the clients.
+     *
+     * @param sourceRoute how they reach the cluster before the migration
+     * @param targetRoute how they reach it afterwards; it is evaluated only from the cutover on
+     */
+    static CassandraDemoWorkload start(
+            ConvoyClient client, ClusterName cluster, CqlClientConfig sourceRoute, Supplier<CqlClientConfig> targetRoute) {
+        CassandraWitness witness = CassandraWitness.start(sourceRoute, REQUESTS_PER_SECOND);
+        witness.beginPhase(ClientImpact.BASELINE_PHASE);
+        String permitsPath = "/clusters/" + cluster + "/schema-permits";
+        TableDropper dropper =
+                TableDropper.start(sourceRoute, (keyspace, table) -> requestPermit(client, permitsPath, table), DROP_INTERVAL);
+        return new CassandraDemoWorkload(witness, dropper, sourceRoute, targetRoute);
+    }
+
+    /**
+     * Requests a permit for a schema change, as a customer's job would. If the result is empty, the job tries again
+     * later.
+     */
+    private static Optional<SchemaPermitSource.SchemaPermit> requestPermit(ConvoyClient client, String permitsPath, String table) {
+        try {
+            JsonNode permit = client.post(permitsPath, Map.of("ttl", "PT60S", "purpose", "change " + table));
+            return Optional.of(() -> releasePermit(client, permitsPath, permit));
+        } catch (ApiErrorException | UncheckedIOException e) {
+            // Any error counts as a denial: status 423, a restarting server, or an unknown cluster.
+            return Optional.empty();
+        }
+    }
+
+    private static void releasePermit(ConvoyClient client, String permitsPath, JsonNode permit) {
+        try {
+            client.delete(permitsPath + "/" + permit.path("id").asText());
+        } catch (ApiErrorException | UncheckedIOException e) {
+            // The permit expires on its own.
+            LOG.debugf("Permit %s was not released: %s", permit.path("id").asText(), e.getMessage());
+        }
+    }
+
+    @Override
+    public void startPhase(String name) {
+        witness.beginPhase(name);
+    }
+
+    @Override
+    public void cutOver() {
+        CqlClientConfig clientConfig = targetRoute.get();
+        witness.cutOver(clientConfig);
+        dropper.cutOver(clientConfig);
+    }
+
+    @Override
+    public void cutBack() {
+        witness.cutOver(sourceRoute);
+        dropper.cutOver(sourceRoute);
+    }
+
+    /** Stops the drops and the writes, then reads all rows back, including the local copies on each of these nodes. */
+    WitnessReport stopAndVerify(List<String> nodes) {
+        dropper.stop();
+        return witness.stopAndReport(nodes);
+    }
+
+    @Override
+    public WorkloadResult verifyAndReport(boolean rolledBack) {
+        List<String> nodes = (rolledBack ? sourceRoute : targetRoute.get()).contactPoints();
+        WitnessReport report = stopAndVerify(nodes);
+        DropReport dropReport = dropReport();
+        ClientImpact impact = new ClientImpact("Cassandra", report.lost() + report.missedReads(), report.phases());
+        return new WorkloadResult(
+                List.of(
+                        "All " + report.acknowledged()
+                                + " rows that the cluster acknowledged were read back, from a quorum"
+                                + " and from each node's own copy",
+                        impact.describeLatency(),
+                        dropReport.done() + " tables were dropped by a client job; Convoy delayed " + dropReport.deferred()
+                                + " of its schema changes, and none failed"),
+                report.describe() + dropReport.describe(),
+                impact.diagnoseFault().or(() -> findUnverifiedData(report, nodes)).or(() -> findDropFailures(dropReport)));
+    }
+
+    private static Optional<String> findUnverifiedData(WitnessReport report, List<String> nodes) {
+        // A node that could not be queried is missing from the map and counts as unverified.
+        List<String> unverifiedNodes = nodes.stream()
+                .filter(node -> !Long.valueOf(0).equals(report.missingByNode().get(node)))
+                .toList();
+        return report.unreadable() == 0 && unverifiedNodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Not every row could be read back: " + report.unreadable() + " were unreadable, and these nodes"
+                                + " lack rows of their own or did not answer: " + unverifiedNodes);
+    }
+
+    private static Optional<String> findDropFailures(DropReport dropReport) {
+        return dropReport.failures() == 0
+                ? Optional.empty()
+                : Optional.of(dropReport.failures() + " requests of the job that creates and drops tables failed: "
+                        + dropReport.messages());
+    }
+
+    CassandraWitness witness() {
+        return witness;
+    }
+
+    DropReport dropReport() {
+        return dropper.report();
+    }
+
+    @Override
+    public void close() {
+        dropper.close();
+        witness.close();
+    }
+}

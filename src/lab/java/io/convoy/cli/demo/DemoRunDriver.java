@@ -1,0 +1,125 @@
+package io.convoy.cli.demo;
+
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.RunSummary;
+import io.convoy.api.runs.StepView;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.output.RunView;
+import io.convoy.wave.people.Explanation;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Follows one cluster's run in the demo and answers its gates. It acts both as the owners of the clients and as the
+ * operator who confirms the point of no return.
+ */
+final class DemoRunDriver {
+
+    private static final String ROLLING_BACK = "rolling back";
+
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final Set<String> INTERACTIVE_STEP_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
+
+    private final ConvoyClient client;
+    private final String cluster;
+    private final DemoWorkload workload;
+    private final boolean rollBack;
+    private final Set<String> answeredSteps = new HashSet<>();
+    private long waitingSinceNanos = System.nanoTime();
+
+    DemoRunDriver(ConvoyClient client, String cluster, DemoWorkload workload, boolean rollBack) {
+        this.client = client;
+        this.cluster = cluster;
+        this.workload = workload;
+        this.rollBack = rollBack;
+    }
+
+    /**
+     * Fetches the run and answers its current step if that waits for an answer. The result is empty if the run has not
+     * started.
+     *
+     * @param otherRunsActive whether the run may still be waiting for other runs
+     */
+    Optional<RunDetail> poll(boolean otherRunsActive) {
+        Optional<RunSummary> latest = RunView.findLatest(client, cluster);
+        if (latest.isEmpty()) {
+            requireTimelyStart(otherRunsActive);
+            return Optional.empty();
+        }
+        RunDetail run = RunView.find(client, latest.get().id());
+        if (RunView.isStopped(run)) {
+            workload.startPhase("after");
+        } else {
+            RunView.findCurrentStep(run)
+                    .ifPresent(step -> reactToStep(run.summary().id(), step));
+        }
+        return Optional.of(run);
+    }
+
+    private void requireTimelyStart(boolean otherRunsActive) {
+        if (otherRunsActive) {
+            waitingSinceNanos = System.nanoTime();
+        }
+        if (System.nanoTime() - waitingSinceNanos > START_TIMEOUT.toNanos()) {
+            throw new IllegalStateException("The wave did not start " + cluster + ": "
+                    + client.get("/clusters/" + cluster + "/explain", Explanation.class)
+                            .reason());
+        }
+    }
+
+    void startPhase(String name) {
+        workload.startPhase(name);
+    }
+
+    private void reactToStep(String runId, StepView step) {
+        boolean undoing = step.status().equals("UNDOING");
+        workload.startPhase(undoing ? ROLLING_BACK : step.phase());
+        String kind = RunView.findActiveKind(step);
+        // Wait for Convoy's first poll of this step. A client that restarts before it would appear to be an old
+        // connection.
+        boolean hasBeenPolled = !kind.equals("leave-clients") || step.progress().isPresent();
+        if (INTERACTIVE_STEP_KINDS.contains(kind) && hasBeenPolled && answeredSteps.add(step.id() + undoing)) {
+            answerStep(runId, step, undoing);
+        }
+        // Clients with the new bootstrap list may still contact an old broker, and Convoy then leaves the decision to
+        // the operator.
+        if (kind.equals("leave-clients")
+                && RunView.awaitsConfirmation(step)
+                && answeredSteps.add(step.id() + " confirmed")) {
+            confirmStep(runId, step, "the demo has restarted all its clients with the new bootstrap servers");
+        }
+    }
+
+    private void answerStep(String runId, StepView step, boolean undoing) {
+        if (step.kind().equals("point-of-no-return") && rollBack) {
+            client.post("/runs/" + runId + "/rollback", Map.of());
+            return;
+        }
+        if (step.id().endsWith(undoing ? "-start-clients" : "-stop-clients")) {
+            workload.close();
+        } else if (step.phase().equals("cutover")) {
+            switchClients(undoing);
+        }
+        if (step.kind().equals("leave-clients") && !undoing) {
+            // No confirmation is needed, because Convoy detects that the clients have switched.
+            return;
+        }
+        confirmStep(runId, step, "confirmed by the demo");
+    }
+
+    private void confirmStep(String runId, StepView step, String comment) {
+        client.post("/runs/" + runId + "/steps/" + step.id() + "/confirmation", Map.of("comment", comment));
+    }
+
+    private void switchClients(boolean undoing) {
+        if (undoing) {
+            workload.cutBack();
+        } else {
+            workload.cutOver();
+        }
+    }
+}

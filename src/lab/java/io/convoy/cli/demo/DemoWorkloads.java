@@ -1,0 +1,55 @@
+package io.convoy.cli.demo;
+
+import io.convoy.api.runs.RunDetail;
+import io.convoy.cli.client.ConvoyClient;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** The client workloads of all clusters in a demo. */
+final class DemoWorkloads implements AutoCloseable {
+
+    private final Map<DemoCluster, DemoWorkload> workloadsByCluster = new LinkedHashMap<>();
+
+    private DemoWorkloads() {}
+
+    static DemoWorkloads start(List<DemoCluster> clusters, ConvoyClient client) {
+        DemoWorkloads workloads = new DemoWorkloads();
+        clusters.forEach(cluster -> workloads.workloadsByCluster.put(cluster, cluster.startWorkload(client)));
+        return workloads;
+    }
+
+    Map<String, DemoRunDriver> createRunDrivers(ConvoyClient client, boolean rollBack) {
+        Map<String, DemoRunDriver> runs = new LinkedHashMap<>();
+        workloadsByCluster.forEach((cluster, workload) -> runs.put(cluster.name(), new DemoRunDriver(client, cluster.name(), workload, rollBack)));
+        return runs;
+    }
+
+    void startPhase(String name) {
+        workloadsByCluster.values().forEach(workload -> workload.startPhase(name));
+    }
+
+    /** Verifies each cluster's data and returns one report for each. */
+    List<DemoReport> collectReports(Map<String, RunDetail> runs, boolean rolledBack) {
+        // The independent checks run in parallel, because each starts tools in separate processes and takes seconds.
+        Map<DemoCluster, CompletableFuture<List<String>>> problemsByCluster = new HashMap<>();
+        workloadsByCluster.keySet()
+                .forEach(cluster -> problemsByCluster.put(
+                        cluster, CompletableFuture.supplyAsync(() -> cluster.verifyIndependently(rolledBack))));
+        return workloadsByCluster.entrySet().stream()
+                .map(entry -> new DemoReport(
+                        Objects.requireNonNull(runs.get(entry.getKey().name())),
+                        entry.getValue().verifyAndReport(rolledBack),
+                        rolledBack ? "ROLLED_BACK" : "SUCCEEDED",
+                        Objects.requireNonNull(problemsByCluster.get(entry.getKey())).join()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        workloadsByCluster.values().forEach(DemoWorkload::close);
+    }
+}

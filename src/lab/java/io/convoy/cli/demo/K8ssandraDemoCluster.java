@@ -1,0 +1,133 @@
+package io.convoy.cli.demo;
+
+import io.convoy.base.ByteSize;
+import io.convoy.base.ClusterName;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.lab.cassandraclients.CassandraWitness;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.DataLoader;
+import io.convoy.lab.cassandraclients.KeyspaceLayout;
+import io.convoy.lab.cassandraclients.LabAccounts;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
+import io.convoy.lab.cassandraclients.TableDropper;
+import io.convoy.lab.k8ssandra.K8ssandraLab;
+import io.convoy.lab.nodes.Lab;
+import io.convoy.lab.nodes.LabCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster of {@code inventory/demo-k8ssandra.yaml}: a K8ssandra cluster that is migrated from one Kubernetes
+ * cluster to another.
+ */
+public final class K8ssandraDemoCluster implements DemoCluster {
+
+    public static final ClusterName CLUSTER = new ClusterName("shop");
+
+    private static final String SOURCE_DATACENTER = "dc-old";
+    private static final String TARGET_DATACENTER = "dc-new";
+    private static final int NODE_COUNT = 2;
+
+    private final Lab lab;
+    private final List<String> datacenters;
+    private final Path directory;
+    private @Nullable K8ssandraLab kubernetes;
+
+    K8ssandraDemoCluster(Lab lab, DemoDirectory demoDirectory) {
+        this(lab, demoDirectory, List.of(SOURCE_DATACENTER));
+    }
+
+    /**
+     * Creates the cluster without starting it.
+     *
+     * @param datacenters the datacenters of the source cluster; its clients use {@code dc-old}
+     */
+    K8ssandraDemoCluster(Lab lab, DemoDirectory demoDirectory, List<String> datacenters) {
+        this.lab = lab;
+        this.datacenters = List.copyOf(datacenters);
+        this.directory = demoDirectory.directory().resolve("kubernetes");
+    }
+
+    @Override
+    public String name() {
+        return CLUSTER.value();
+    }
+
+    @Override
+    public String describeMigration() {
+        return "a K8ssandraCluster of 2 real Cassandra nodes on one Kubernetes API server → one of 2 on another";
+    }
+
+    /**
+     * Returns the server settings for this cluster. They allow the inventory to name files in its directory, and they
+     * declare the CQL login of the lab's Kubernetes operators a tool instead of a client.
+     */
+    @Override
+    public Map<String, String> secrets() {
+        return Map.of(
+                "CONVOY_SECRETS_DIRECTORIES", directory.toString(),
+                "CONVOY_CASSANDRA_TOOLS_CLIENTS", LabAccounts.OPERATOR,
+                "CONVOY_CASSANDRA_PASSWORD", OrdersDemoCluster.randomPassword());
+    }
+
+    @Override
+    public String completeInventory(String inventory) {
+        return inventory.replace(
+                "/etc/convoy/kubeconfig", kubernetes().kubeconfig().toString());
+    }
+
+    @Override
+    public void start() {
+        lab.directory().setMachineImage(CLUSTER, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
+        K8ssandraLab kubernetesLab = K8ssandraLab.start(directory, lab);
+        kubernetes = kubernetesLab;
+        kubernetesLab.createSuperuserSecret(CLUSTER, LabAccounts.operatorLogin(List.of(), SOURCE_DATACENTER));
+        kubernetesLab.createCluster(CLUSTER, datacenters);
+        LabAccounts.createApplication(operatorRoute());
+    }
+
+    @Override
+    public void loadData(ByteSize dataSize) {
+        Map<String, Integer> replicationFactors =
+                datacenters.stream().collect(Collectors.toMap(datacenter -> datacenter, datacenter -> NODE_COUNT));
+        DataLoader.load(
+                operatorRoute(),
+                new DataLoadSpec(List.of(new KeyspaceLayout.NetworkTopology("shop", replicationFactors)), dataSize),
+                progress -> {});
+        CassandraWitness.createSchema(operatorRoute(), replicationFactors);
+        TableDropper.createSchema(operatorRoute(), new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, replicationFactors));
+    }
+
+    CqlClientConfig operatorRoute() {
+        return LabAccounts.operatorLogin(kubernetes().findNodeAddresses(SOURCE_DATACENTER), SOURCE_DATACENTER);
+    }
+
+    @Override
+    public DemoWorkload startWorkload(ConvoyClient client) {
+        return CassandraDemoWorkload.start(client, CLUSTER, applicationRoute(SOURCE_DATACENTER), () -> applicationRoute(TARGET_DATACENTER));
+    }
+
+    private CqlClientConfig applicationRoute(String datacenter) {
+        return LabAccounts.applicationLogin(kubernetes().findNodeAddresses(datacenter), datacenter);
+    }
+
+    @Override
+    public List<String> verifyIndependently(boolean rolledBack) {
+        return rolledBack ? List.of() : kubernetes().listOldSideResources();
+    }
+
+    K8ssandraLab kubernetes() {
+        return Objects.requireNonNull(kubernetes, "Kubernetes has not been started");
+    }
+
+    @Override
+    public void close() {
+        if (kubernetes != null) {
+            kubernetes.close();
+        }
+    }
+}

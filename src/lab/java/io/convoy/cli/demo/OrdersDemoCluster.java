@@ -1,0 +1,142 @@
+package io.convoy.cli.demo;
+
+import io.convoy.base.ByteSize;
+import io.convoy.base.ClusterName;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.lab.cassandraclients.CassandraWitness;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.DataLoader;
+import io.convoy.lab.cassandraclients.KeyspaceLayout;
+import io.convoy.lab.cassandraclients.LabAccounts;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
+import io.convoy.lab.cassandraclients.TableDropper;
+import io.convoy.lab.nodes.Lab;
+import io.convoy.lab.nodes.LabCluster;
+import io.convoy.lab.servers.TestClusterSettings;
+import io.convoy.provision.NodeOrder;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The Cassandra cluster {@code orders} of {@code inventory/demo.yaml}: three nodes in three racks, with data in several
+ * keyspaces.
+ */
+public final class OrdersDemoCluster implements DemoCluster {
+
+    public static final ClusterName CLUSTER = new ClusterName("orders");
+    static final String SOURCE_DATACENTER = "dc_old";
+    static final String TARGET_DATACENTER = "dc_new";
+
+    private static final int NODE_COUNT = 3;
+    private static final String SOURCE_ADDRESS_PREFIX = "127.1.1.";
+    private static final String TARGET_ADDRESS_PREFIX = "127.1.2.";
+
+    private final Lab lab;
+
+    OrdersDemoCluster(Lab lab) {
+        this.lab = lab;
+    }
+
+    @Override
+    public void start() {
+        lab.directory().setMachineImage(CLUSTER, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
+        LabCluster cluster = lab.defineCassandraCluster(CLUSTER, nodeOrders());
+        cluster.start();
+        LabAccounts.createRoles(cluster, SOURCE_DATACENTER);
+    }
+
+    @Override
+    public void loadData(ByteSize dataSize) {
+        DataLoadSpec order = new DataLoadSpec(
+                List.of(
+                        KeyspaceLayout.inDatacenter("orders", SOURCE_DATACENTER, NODE_COUNT),
+                        // Older clusters often still have a SimpleStrategy keyspace, which the plan converts.
+                        new KeyspaceLayout.Simple("archive", NODE_COUNT)),
+                dataSize);
+        DataLoader.load(operatorRoute(), order, progress -> {});
+        CassandraWitness.createSchema(operatorRoute(), Map.of(SOURCE_DATACENTER, NODE_COUNT));
+        TableDropper.createSchema(operatorRoute(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, SOURCE_DATACENTER, NODE_COUNT));
+    }
+
+    @Override
+    public String name() {
+        return CLUSTER.value();
+    }
+
+    @Override
+    public String describeMigration() {
+        return "3 real Cassandra nodes on " + oldAddresses() + " → 3 new ones";
+    }
+
+    @Override
+    public Map<String, String> secrets() {
+        return Map.of("ORDERS_CQL", operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", randomPassword());
+    }
+
+    @Override
+    public DemoWorkload startWorkload(ConvoyClient client) {
+        return startClients(client);
+    }
+
+    static CassandraDemoWorkload startClients(ConvoyClient client) {
+        return CassandraDemoWorkload.start(client, CLUSTER, sourceClientRoute(), OrdersDemoCluster::targetClientRoute);
+    }
+
+    static String randomPassword() {
+        byte[] bytes = new byte[16];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    /**
+     * Returns the operator's {@code user:password}, as the value for the environment variable that the inventory names.
+     */
+    static String operatorSecret() {
+        return operatorRoute().user() + ":" + operatorRoute().password();
+    }
+
+    private static CqlClientConfig operatorRoute() {
+        return LabAccounts.operatorLogin(oldAddresses(), SOURCE_DATACENTER);
+    }
+
+    static CqlClientConfig sourceClientRoute() {
+        return LabAccounts.applicationLogin(oldAddresses(), SOURCE_DATACENTER);
+    }
+
+    static CqlClientConfig targetClientRoute() {
+        return LabAccounts.applicationLogin(newAddresses(), TARGET_DATACENTER);
+    }
+
+    static List<String> oldAddresses() {
+        return addressesWithPrefix(SOURCE_ADDRESS_PREFIX);
+    }
+
+    static List<String> newAddresses() {
+        return addressesWithPrefix(TARGET_ADDRESS_PREFIX);
+    }
+
+    private static List<String> addressesWithPrefix(String prefix) {
+        return IntStream.rangeClosed(1, NODE_COUNT)
+                .mapToObj(number -> prefix + number)
+                .toList();
+    }
+
+    static List<NodeOrder> nodeOrders() {
+        return IntStream.rangeClosed(1, NODE_COUNT).mapToObj(OrdersDemoCluster::createNodeOrder).toList();
+    }
+
+    private static NodeOrder createNodeOrder(int number) {
+        return new NodeOrder(
+                CLUSTER,
+                CLUSTER + "-" + number,
+                new NodeOrder.Placement(SOURCE_DATACENTER, "r" + number, Optional.empty()),
+                Optional.of(SOURCE_ADDRESS_PREFIX + number),
+                "cassandra",
+                LabCluster.DEFAULT_VERSION,
+                TestClusterSettings.of(CLUSTER.value(), oldAddresses()));
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.lab.files;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** Blocking waits for the lab's child processes. The rest of Convoy schedules triggers instead of blocking. */
+public final class LabWaits {
+
+    private static final long POLL_INTERVAL_MILLIS = 200;
+
+    private LabWaits() {}
+
+    public static void sleepMillis(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            throw restoreInterruptAndWrap(e);
+        }
+    }
+
+    /** Polls until the condition is true, and returns false if the timeout expires first. */
+    public static boolean waitUntil(Duration timeout, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > deadline) {
+                return false;
+            }
+            sleepMillis(POLL_INTERVAL_MILLIS);
+        }
+        return true;
+    }
+
+    public static LabException restoreInterruptAndWrap(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new LabException("Interrupted while waiting for the lab", e);
+    }
+}

@@ -1,0 +1,74 @@
+package io.convoy.lab.files;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/**
+ * Stores a node's last launch in the node's directory, and completes it with the pid that the launched process writes
+ * itself.
+ */
+public final class ServerLaunchStore {
+
+    private static final String CANCELLED_MARKER = "void";
+
+    private final LabNodeDirectory directory;
+
+    public ServerLaunchStore(LabNodeDirectory directory) {
+        this.directory = directory;
+    }
+
+    /** Returns the node's last launch, including its process if the pid is known by now. */
+    public Optional<ServerLaunch> findLast() {
+        return LabFiles.read(directory.launchFile(), ServerLaunch.class).map(this::resolveProcess);
+    }
+
+    public void write(ServerLaunch launch) {
+        LabFiles.writeAtomically(directory.launchFile(), launch);
+    }
+
+    public void recordReady() {
+        findLast().filter(launch -> !launch.ready()).map(ServerLaunch::markReady).ifPresent(this::write);
+    }
+
+    /** Records that a stop was requested, so that a dead process no longer counts as a failure. */
+    public void recordStopRequested() {
+        findLast().filter(launch -> !launch.stopAsked()).map(ServerLaunch::markStopRequested).ifPresent(this::write);
+    }
+
+    /** Adds the process to a launch whose launcher died before it could store the pid. */
+    public ServerLaunch resolveProcess(ServerLaunch launch) {
+        if (launch.process() != null) {
+            return launch;
+        }
+        return LabFiles.read(directory.pidFileOf(launch))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty() && !text.equals(CANCELLED_MARKER))
+                .flatMap(text -> RecordedProcess.findLiveProcess(Long.parseLong(text)))
+                .filter(process -> process.info().commandLine().orElse("").contains(launch.mark()))
+                .map(process -> launch.withProcess(RecordedProcess.of(process)))
+                .orElse(launch);
+    }
+
+    /**
+     * Prevents a process of this launch from starting later, by creating the pid file that the process would create.
+     *
+     * @return false if such a process has already started and is alive
+     */
+    public boolean preventLateStart(ServerLaunch launch) {
+        if (launch.process() != null) {
+            return true;
+        }
+        try {
+            Files.writeString(directory.pidFileOf(launch), CANCELLED_MARKER, StandardOpenOption.CREATE_NEW);
+            return true;
+        } catch (FileAlreadyExistsException e) {
+            return resolveProcess(launch).process() == null;
+        } catch (IOException e) {
+            throw new UncheckedIOException("Could not void a launch of " + directory.label(), e);
+        }
+    }
+}

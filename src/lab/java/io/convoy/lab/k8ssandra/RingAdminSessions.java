@@ -1,0 +1,88 @@
+package io.convoy.lab.k8ssandra;
+
+import com.datastax.oss.driver.api.core.DriverException;
+import io.convoy.base.ClusterName;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.ClusterAdministrator;
+import io.convoy.lab.files.LabException;
+import io.convoy.lab.nodes.Lab;
+import io.convoy.lab.nodes.LabNode;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Superuser sessions with the lab's Cassandra rings, for the simulated operators. The real operators need no login
+ * inside a pod. The simulated ones try every superuser that a secret has named, on every datacenter.
+ */
+final class RingAdminSessions implements AutoCloseable {
+
+    private final Lab lab;
+    private final Map<ClusterName, Map<String, String>> passwordsByRing = new HashMap<>();
+    private final Map<ClusterName, ClusterAdministrator> sessions = new HashMap<>();
+
+    RingAdminSessions(Lab lab) {
+        this.lab = lab;
+    }
+
+    synchronized void registerSuperuser(ClusterName ring, String user, String password) {
+        passwordsByRing.computeIfAbsent(ring, unused -> new LinkedHashMap<>()).put(user, password);
+    }
+
+    /**
+     * Runs an action as a superuser. Throws {@link LabException} if no login succeeds or Cassandra rejects the request.
+     */
+    synchronized <T> T queryAsSuperuser(ClusterName ring, Function<ClusterAdministrator, T> action) {
+        try {
+            return action.apply(sessions.computeIfAbsent(ring, this::openSession));
+        } catch (DriverException e) {
+            closeSession(ring);
+            throw new LabException("Cassandra refused: " + e.getMessage(), e);
+        }
+    }
+
+    void runAsSuperuser(ClusterName ring, Consumer<ClusterAdministrator> action) {
+        queryAsSuperuser(ring, administrator -> {
+            action.accept(administrator);
+            return true;
+        });
+    }
+
+    private void closeSession(ClusterName ring) {
+        ClusterAdministrator session = sessions.remove(ring);
+        if (session != null) {
+            session.close();
+        }
+    }
+
+    private ClusterAdministrator openSession(ClusterName ring) {
+        Map<String, List<String>> datacenters = lab.directory().nodes().stream()
+                .filter(node -> node.description().cluster().equals(ring.value()))
+                .filter(LabNode::isReady)
+                .collect(Collectors.groupingBy(
+                        node -> node.description().datacenter(),
+                        Collectors.mapping(LabNode::address, Collectors.toList())));
+        for (Map.Entry<String, String> superuser :
+                passwordsByRing.getOrDefault(ring, Map.of()).entrySet()) {
+            for (Map.Entry<String, List<String>> datacenter : datacenters.entrySet()) {
+                try {
+                    return ClusterAdministrator.login(new CqlClientConfig(
+                            datacenter.getValue(), datacenter.getKey(), superuser.getKey(), superuser.getValue()));
+                } catch (DriverException e) {
+                    // Another datacenter may have the roles that this one lacks.
+                }
+            }
+        }
+        throw new LabException("No node of " + ring + " lets a superuser in: " + datacenters);
+    }
+
+    @Override
+    public synchronized void close() {
+        sessions.values().forEach(ClusterAdministrator::close);
+        sessions.clear();
+    }
+}

@@ -1,0 +1,26 @@
+package io.convoy.lab.kubernetes;
+
+import io.convoy.lab.files.Installation;
+import io.convoy.lab.files.LabException;
+import io.convoy.lab.software.LabHome;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The paths of the kube-apiserver and etcd binaries that {@code k8s/api-server/install} installs. */
+record ApiServerBinaries(Path etcd, Path apiServer) {
+
+    private static final String VERSION = "1.34";
+
+    /** Locates the binaries, or throws an exception that explains how to install them. */
+    static ApiServerBinaries find() {
+        Path directory =
+                LabHome.userCache().resolve("convoy").resolve("api-server").resolve(VERSION);
+        ApiServerBinaries binaries =
+                new ApiServerBinaries(directory.resolve("etcd"), directory.resolve("kube-apiserver"));
+        if (!Files.isExecutable(binaries.etcd()) || !Files.isExecutable(binaries.apiServer())) {
+            throw new LabException("There is no Kubernetes API server in " + directory + ": run "
+                    + Installation.resolve("k8s", "api-server", "install") + ", which takes one from conda-forge");
+        }
+        return binaries;
+    }
+}

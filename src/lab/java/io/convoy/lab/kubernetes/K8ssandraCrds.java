@@ -1,0 +1,65 @@
+package io.convoy.lab.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Loads the definitions (CRDs) of K8ssandra's resources. They come from the directory that the system property {@code
+ * convoy.lab.crds} names, if it exists, and otherwise from the lab's minimal ones.
+ */
+final class K8ssandraCrds {
+
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    private K8ssandraCrds() {}
+
+    static List<ObjectNode> loadDefinitions() {
+        String directory = System.getProperty("convoy.lab.crds", "");
+        try {
+            return !directory.isEmpty() && Files.isDirectory(Path.of(directory))
+                    ? readDirectory(Path.of(directory))
+                    : readBundled();
+        } catch (IOException e) {
+            throw new UncheckedIOException("The definitions of K8ssandra's resources cannot be read", e);
+        }
+    }
+
+    private static List<ObjectNode> readBundled() throws IOException {
+        try (InputStream file =
+                Objects.requireNonNull(K8ssandraCrds.class.getResourceAsStream("custom-resources.yaml"))) {
+            return YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(file).readAll();
+        }
+    }
+
+    private static List<ObjectNode> readDirectory(Path directory) throws IOException {
+        List<ObjectNode> definitions = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.yaml")) {
+            for (Path file : files) {
+                ObjectNode definition = YAML.readValue(file.toFile(), ObjectNode.class);
+                relaxByteFields(definition.path("spec"));
+                definitions.add(definition);
+            }
+        }
+        return definitions;
+    }
+
+    /** Lets a raw configuration be an object as well as a string, as K8ssandra's own installation does. */
+    private static void relaxByteFields(JsonNode node) {
+        node.forEach(K8ssandraCrds::relaxByteFields);
+        if (node instanceof ObjectNode schema
+                && schema.has("x-kubernetes-preserve-unknown-fields")
+                && schema.path("format").asText().equals("byte")) {
+            schema.remove(List.of("type", "format"));
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.convoy.lab.nodes;
+
+import io.convoy.lab.files.LabException;
+import io.convoy.lab.software.LabHome;
+import io.convoy.provision.Provisioner;
+import io.smallrye.common.annotation.Identifier;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+
+/** Registers the lab as the provisioner named {@code lab} in a Convoy server. */
+@Dependent
+class LabProvisionerProducer {
+
+    @Produces
+    @Singleton
+    @Identifier("lab")
+    Provisioner createProvisioner(LabSettings settings) {
+        return new LabProvisioner(
+                LabHome.standard(),
+                settings.directory()
+                        .orElseThrow(() -> new LabException(
+                                "convoy.provision.adapter is lab: say with" + " convoy.lab.directory which lab")));
+    }
+}

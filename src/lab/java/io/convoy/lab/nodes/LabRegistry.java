@@ -1,0 +1,71 @@
+package io.convoy.lab.nodes;
+
+import io.convoy.base.Digest;
+import io.convoy.lab.files.RecordedProcess;
+import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.software.LabHome;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/**
+ * Records the directories of owned labs, so that the next owner of any lab can find the nodes that a killed owner left
+ * running.
+ */
+final class LabRegistry {
+
+    private static final Logger LOG = Logger.getLogger(LabRegistry.class);
+
+    private final LabHome home;
+
+    LabRegistry(LabHome home) {
+        this.home = home;
+    }
+
+    void add(LabDirectory directory) {
+        LabFiles.writeAtomically(entryFileOf(directory), directory.root().toString());
+    }
+
+    void remove(LabDirectory directory) {
+        LabFiles.deleteTree(entryFileOf(directory));
+    }
+
+    /** Kills the nodes of every lab whose owner is dead. A lab that never had an owner is left alone. */
+    void cleanUpAbandonedLabs() {
+        for (Path entry : listEntryFiles()) {
+            LabFiles.read(entry).map(Path::of).map(LabDirectory::new).ifPresent(this::cleanUpIfAbandoned);
+        }
+    }
+
+    private void cleanUpIfAbandoned(LabDirectory directory) {
+        boolean abandoned = LabFiles.read(directory.ownerFile(), RecordedProcess.class)
+                .filter(owner -> !owner.isAlive())
+                .isPresent();
+        if (abandoned) {
+            LOG.infof("The owner of the lab in %s is dead; killing its nodes", directory.root());
+            Lab.killNodes(directory);
+            LabFiles.deleteTree(directory.ownerFile());
+            remove(directory);
+        }
+    }
+
+    private Path entryFileOf(LabDirectory directory) {
+        return home.registryDirectory().resolve(Digest.of(directory.root().toString()).brief());
+    }
+
+    private List<Path> listEntryFiles() {
+        if (!Files.isDirectory(home.registryDirectory())) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(home.registryDirectory())) {
+            return entries.filter(path -> !path.getFileName().toString().startsWith("."))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.convoy.lab.servers;
+
+import io.convoy.lab.files.ArgumentFile;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.software.LoopbackDaemon;
+import io.convoy.lab.software.ServerSoftware;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Builds the command line of one Cassandra node in the lab. */
+final class CassandraCommandLine {
+
+    private static final String MAIN_CLASS = "org.apache.cassandra.service.CassandraDaemon";
+
+    private static final List<String> EXPORTS = List.of(
+            "java.base/jdk.internal.misc",
+            "java.base/jdk.internal.ref",
+            "java.base/java.lang.ref",
+            "java.base/sun.nio.ch",
+            "java.management.rmi/com.sun.jmx.remote.internal.rmi",
+            "java.rmi/sun.rmi.registry",
+            "java.rmi/sun.rmi.server",
+            "java.rmi/sun.rmi.transport.tcp",
+            "java.sql/java.sql",
+            "jdk.unsupported/sun.misc",
+            "jdk.compiler/com.sun.tools.javac.file",
+            "jdk.attach/sun.tools.attach");
+
+    // The packages that Cassandra 5.0's jvm17-server.options opens, plus those that 4.1 needs on Java 17.
+    private static final List<String> OPENS = List.of(
+            "java.base/java.io",
+            "java.base/java.lang",
+            "java.base/java.lang.module",
+            "java.base/java.lang.reflect",
+            "java.base/java.math",
+            "java.base/java.net",
+            "java.base/java.nio",
+            "java.base/java.util",
+            "java.base/java.util.concurrent",
+            "java.base/java.util.concurrent.atomic",
+            "java.base/jdk.internal.loader",
+            "java.base/jdk.internal.math",
+            "java.base/jdk.internal.module",
+            "java.base/jdk.internal.ref",
+            "java.base/jdk.internal.reflect",
+            "java.base/jdk.internal.util.jar",
+            "java.base/sun.nio.ch",
+            "java.management/com.sun.jmx.mbeanserver",
+            "jdk.management/com.sun.management.internal",
+            "jdk.compiler/com.sun.tools.javac");
+
+    private CassandraCommandLine() {}
+
+    /**
+     * Writes the node's JVM argument file and returns its command. With the class path inline, the command line would
+     * be too long to identify the process by.
+     */
+    static ServerCommand prepare(
+            NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions) {
+        LabCassandraFiles files = new LabCassandraFiles(directory);
+        LabFiles.writeAtomically(files.javaArguments(), formatJvmArguments(node, files, software, archiveOptions));
+        return new ServerCommand(
+                List.of(software.java().toString()),
+                List.of(
+                        "@" + files.javaArguments(),
+                        LoopbackDaemon.class.getName(),
+                        node.address(),
+                        Integer.toString(LoopbackDaemon.JMX_PORT),
+                        MAIN_CLASS),
+                Map.of("MALLOC_ARENA_MAX", "2"));
+    }
+
+    private static String formatJvmArguments(
+            NodeDescription node, LabCassandraFiles files, ServerSoftware software, List<String> archiveOptions) {
+        List<String> arguments = new ArrayList<>(archiveOptions);
+        arguments.addAll(lowMemoryOptions(files.directory()));
+        arguments.addAll(agentOptions(software));
+        EXPORTS.forEach(name -> arguments.add("--add-exports=" + name + "=ALL-UNNAMED"));
+        OPENS.forEach(name -> arguments.add("--add-opens=" + name + "=ALL-UNNAMED"));
+        systemProperties(node, files).forEach(property -> arguments.add("-D" + property));
+        arguments.add("-cp");
+        arguments.add(software.jars().classPath());
+        return ArgumentFile.format(arguments);
+    }
+
+    /**
+     * Returns the options that load jamm as a Java agent. Cassandra 4.1 measures objects with jamm, which works on Java
+     * 17 only as an agent.
+     */
+    private static List<String> agentOptions(ServerSoftware software) {
+        return software.jars().jars().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("jamm-0.3"))
+                .flatMap(jar -> Stream.of(
+                        "-javaagent:" + jar, "-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"))
+                .toList();
+    }
+
+    private static List<String> lowMemoryOptions(LabNodeDirectory directory) {
+        return List.of(
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:ErrorFile=" + directory.logs().resolve("hs_err_%p.log"),
+                "-XX:MetaspaceSize=128m",
+                "-Xms192m",
+                "-Xmx256m");
+    }
+
+    private static List<String> systemProperties(NodeDescription node, LabCassandraFiles files) {
+        LabNodeDirectory directory = files.directory();
+        Stream<String> labProperties = Stream.of(
+                "java.net.preferIPv4Stack=true",
+                "jdk.attach.allowAttachSelf=true",
+                "io.netty.tryReflectionSetAccessible=true",
+                "java.io.tmpdir=" + directory.data(),
+                "cassandra.storagedir=" + directory.data(),
+                "cassandra.logdir=" + directory.logs(),
+                "cassandra.config=" + toFileUri(files.yaml()),
+                "cassandra-rackdc.properties=" + toFileUri(files.rackdc()),
+                "logback.configurationFile=" + files.logback(),
+                "cassandra-foreground=yes",
+                "cassandra.skip_wait_for_gossip_to_settle=0",
+                "cassandra.ring_delay_ms=2000",
+                // The default is twice the ring delay. A peer that is still starting would then be evicted after one
+                // silent second, lose its recorded messaging version, and receive no more schema changes.
+                "cassandra.gossip_quarantine_delay_ms=20000",
+                "cassandra.superuser_setup_delay_ms=0",
+                "cassandra.consistent.rangemovement=false",
+                // By default, measuring the exact row overhead adds three seconds to each start.
+                "cassandra.memtable_row_overhead_computation_step=100",
+                // This is how often a background thread reads the clock. The default is every 2 ms.
+                "cassandra.approximate_time_precision_ms=50",
+                // The default bcrypt cost takes 100 ms per connection.
+                "cassandra.auth_bcrypt_gensalt_log2_rounds=4",
+                // The lab kills processes, but the machine never loses power, so fsync is unnecessary.
+                "cassandra.skip_sync=true",
+                "cassandra.shutdown_announce_in_ms=100",
+                "cassandra.batchlog.replay_timeout_in_ms=1000");
+        Stream<String> nodeProperties = node.settings().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith("-D"))
+                .map(entry -> entry.getKey().substring(2) + "=" + entry.getValue());
+        return Stream.concat(labProperties, nodeProperties).toList();
+    }
+
+    private static URI toFileUri(Path file) {
+        // Cassandra's loader for rackdc properties requires file:/// and rejects file:/.
+        return URI.create("file://" + file.toUri().getRawPath());
+    }
+}

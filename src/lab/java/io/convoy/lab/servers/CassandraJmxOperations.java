@@ -1,0 +1,77 @@
+package io.convoy.lab.servers;
+
+import io.convoy.lab.files.LabException;
+import java.io.IOException;
+import java.rmi.NotBoundException;
+import java.util.Collections;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.MBeanException;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+import javax.management.RuntimeMBeanException;
+import javax.management.remote.JMXConnector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Invokes JMX operations on a Cassandra node of the lab. Each call blocks until the node has finished the operation.
+ */
+public record CassandraJmxOperations(String address) {
+
+    private static final String DYNAMIC_SNITCH = "org.apache.cassandra.db:type=DynamicEndpointSnitch";
+
+    /** Streams the node's ranges from a source datacenter, or from any node if the argument is null. */
+    public void rebuild(@Nullable String sourceDatacenter) {
+        invokeStorageService("rebuild", String.class, sourceDatacenter);
+    }
+
+    /** Decommissions the node, even if that leaves a keyspace with fewer nodes than replicas. */
+    public void decommission() {
+        invokeStorageService("decommission", boolean.class, true);
+    }
+
+    /**
+     * Runs an action while the node ranks replicas by the static snitch alone: itself first, then its rack. The dynamic snitch
+     * otherwise sends even a pinned {@code LOCAL_ONE} read to a faster replica, which hides a gap in the node's own copy.
+     */
+    public <T> T withStaticReplicaOrder(Supplier<T> action) {
+        try (JMXConnector connector = LabCassandraProbe.connectJmx(address)) {
+            MBeanServerConnection connection = connector.getMBeanServerConnection();
+            Object snitch = connection.getAttribute(new ObjectName(DYNAMIC_SNITCH), "SubsnitchClassName");
+            replaceSnitch(connection, snitch, false);
+            try {
+                return action.get();
+            } finally {
+                replaceSnitch(connection, snitch, true);
+            }
+        } catch (IOException | JMException | NotBoundException e) {
+            throw new LabException("The dynamic snitch of " + address + " could not be suspended: " + e, e);
+        }
+    }
+
+    private static void replaceSnitch(MBeanServerConnection connection, Object className, boolean isDynamic)
+            throws IOException, JMException {
+        String[] signature = Stream.of(String.class, Boolean.class, Integer.class, Integer.class, Double.class)
+                .map(Class::getName)
+                .toArray(String[]::new);
+        @Nullable Object[] arguments = {className, isDynamic, null, null, null};
+        connection.invoke(new ObjectName(LabCassandraProbe.STORAGE_SERVICE), "updateSnitch", arguments, signature);
+    }
+
+    private void invokeStorageService(String operation, Class<?> type, @Nullable Object argument) {
+        try (JMXConnector connector = LabCassandraProbe.connectJmx(address)) {
+            connector
+                    .getMBeanServerConnection()
+                    .invoke(
+                            new ObjectName(LabCassandraProbe.STORAGE_SERVICE),
+                            operation,
+                            Collections.singletonList(argument).toArray(),
+                            new String[] {type.getName()});
+        } catch (MBeanException | RuntimeMBeanException e) {
+            throw new LabException(operation + " on " + address + " failed: " + e.getCause(), e);
+        } catch (IOException | JMException | NotBoundException e) {
+            throw new LabException(operation + " on " + address + " failed: " + e, e);
+        }
+    }
+}

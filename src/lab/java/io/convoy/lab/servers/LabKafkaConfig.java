@@ -1,0 +1,80 @@
+package io.convoy.lab.servers;
+
+import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.lab.files.LabException;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.provision.files.NodeFiles;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The files of a Kafka node in the lab: those that its order gives to any provisioner, with the deviations that {@code docs/development.md} lists.
+ */
+final class LabKafkaConfig {
+
+    /** Settings that save memory and threads. The order's own values take precedence. */
+    private static final Map<String, String> LAB_DEFAULTS = Map.of(
+            "background.threads", "2",
+            "log.cleaner.dedupe.buffer.size", "2097152",
+            "log.index.size.max.bytes", "1048576",
+            "num.io.threads", "4",
+            "num.network.threads", "2");
+
+    private static final Pattern WILDCARD_HOST = Pattern.compile("://(0\\.0\\.0\\.0|\\[::])?:");
+
+    private static final Pattern BIND_ADDRESS = Pattern.compile("^(listeners|host\\.name)=", Pattern.MULTILINE);
+
+    private LabKafkaConfig() {}
+
+    /** Returns {@code server.properties}, and for KRaft {@code storage-format.args}, by name. */
+    static Map<String, String> brokerFiles(NodeDescription node, LabNodeDirectory directory) {
+        Map<String, String> settings = new KafkaNodeSettings(node.settings()).withoutJavaOptions();
+        LAB_DEFAULTS.forEach(settings::putIfAbsent);
+        settings.put("log.dirs", logDirectories(node, directory));
+        settings.replaceAll((key, value) -> resolveSecrets(value));
+        return renderFiles(node, settings);
+    }
+
+    /** Returns {@code mm2.properties}. MirrorMaker resolves its secret references itself. */
+    static String mirrorMakerFile(NodeDescription node) {
+        return Objects.requireNonNull(
+                renderFiles(node, new TreeMap<>(node.settings())).get("mm2.properties"));
+    }
+
+    static String logDirectories(NodeDescription node, LabNodeDirectory directory) {
+        return node.settings()
+                .getOrDefault("log.dirs", directory.data().resolve("log").toString());
+    }
+
+    private static Map<String, String> renderFiles(NodeDescription node, Map<String, String> settings) {
+        // All nodes share one machine, so a wildcard host is replaced by the node's own loopback address.
+        for (String key : List.of(KafkaNodeSettings.LISTENERS, "advertised.listeners")) {
+            settings.computeIfPresent(
+                    key, (unused, value) -> WILDCARD_HOST.matcher(value).replaceAll("://" + node.address() + ":"));
+        }
+        Map<String, String> files = NodeFiles.render(node.toOrder(settings));
+        if (files.values().stream().noneMatch(text -> BIND_ADDRESS.matcher(text).find())) {
+            throw new LabException(
+                    "The order for " + node.node() + " has no listeners, so the node would listen on every interface");
+        }
+        return files;
+    }
+
+    /**
+     * Replaces secret references in a value. This is the task of the provisioner that installs the files, which here is
+     * the lab.
+     */
+    private static String resolveSecrets(String value) {
+        return Provisioning.SECRET_REFERENCE
+                .matcher(value)
+                .replaceAll(match -> Matcher.quoteReplacement(new SecretReference(match.group(1))
+                        .findSecret(System.getenv()::get)
+                        .orElseThrow(() -> new LabException("The lab cannot resolve " + match.group()))));
+    }
+}

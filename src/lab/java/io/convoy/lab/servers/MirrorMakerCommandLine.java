@@ -1,0 +1,39 @@
+package io.convoy.lab.servers;
+
+import io.convoy.lab.files.ArgumentFile;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.software.ServerSoftware;
+import io.convoy.lab.software.LowMemoryJvm;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes the configuration and builds the command line of one MirrorMaker process in the lab. */
+record MirrorMakerCommandLine(NodeDescription node, LabNodeDirectory directory, ServerSoftware software) {
+
+    private static final int HEAP_MEBIBYTES = 256;
+
+    ServerCommand prepare() {
+        Path propertiesFile = directory.configuration().resolve("mm2.properties");
+        Path argumentFile = directory.configuration().resolve("java.args");
+        LabFiles.writeAtomically(propertiesFile, LabKafkaConfig.mirrorMakerFile(node));
+        LabFiles.writeAtomically(argumentFile, formatJvmArguments());
+        return new ServerCommand(
+                List.of(software.java().toString()),
+                List.of(
+                        "@" + argumentFile,
+                        MainStarter.class.getName(),
+                        "org.apache.kafka.connect.mirror.MirrorMaker",
+                        propertiesFile.toString()),
+                LowMemoryJvm.ENVIRONMENT);
+    }
+
+    private String formatJvmArguments() {
+        List<String> arguments = new ArrayList<>(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
+        arguments.add("-cp");
+        arguments.add(software.jars().classPath());
+        return ArgumentFile.format(arguments);
+    }
+}

@@ -1,0 +1,81 @@
+package io.convoy.lab.servers;
+
+import io.convoy.lab.files.ArgumentFile;
+import io.convoy.lab.files.LabException;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.software.ServerSoftware;
+import io.convoy.lab.software.LowMemoryJvm;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.files.NodeFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Writes the configuration and builds the command line of one ZooKeeper server in the lab. The node's settings are
+ * {@code zoo.cfg} keys.
+ */
+record ZooKeeperCommandLine(NodeDescription node, LabNodeDirectory directory, ServerSoftware software) {
+
+    private static final int HEAP_MEBIBYTES = 48;
+
+    ServerCommand prepare() {
+        deleteDynamicConfigFiles();
+        NodeFiles.render(orderWithLocalDataDir())
+                .forEach((name, text) -> LabFiles.writeAtomically(
+                        name.equals("myid")
+                                ? directory.data().resolve(name)
+                                : directory.configuration().resolve(name),
+                        text));
+        List<String> arguments = new ArrayList<>(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
+        arguments.add("-cp");
+        arguments.add(software.jars().classPath());
+        Path javaArguments = directory.configuration().resolve("java.args");
+        LabFiles.writeAtomically(javaArguments, ArgumentFile.format(arguments));
+        return new ServerCommand(
+                List.of(software.java().toString()),
+                List.of(
+                        "@" + javaArguments,
+                        MainStarter.class.getName(),
+                        "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+                        configFile().toString()),
+                LowMemoryJvm.ENVIRONMENT);
+    }
+
+    private Path configFile() {
+        return directory.configuration().resolve("zoo.cfg");
+    }
+
+    /** Returns the node's order with its data directories pointing into the lab. */
+    private NodeOrder orderWithLocalDataDir() {
+        if (!node.settings().containsKey(NodeOrder.NODE_ID_KEY)) {
+            throw new LabException("A ZooKeeper server's settings lack " + NodeOrder.NODE_ID_KEY);
+        }
+        Map<String, String> settings = new TreeMap<>(node.settings());
+        settings.put("dataDir", directory.data().toString());
+        settings.computeIfPresent("dataLogDir", (key, path) -> directory.data().toString());
+        return node.toOrder(settings);
+    }
+
+    /**
+     * Deletes the dynamic configuration files that ZooKeeper has written, because an order replaces the whole
+     * configuration.
+     */
+    private void deleteDynamicConfigFiles() {
+        try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(directory.configuration(), "zoo.cfg.*")) {
+            for (Path leftover : leftovers) {
+                Files.delete(leftover);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

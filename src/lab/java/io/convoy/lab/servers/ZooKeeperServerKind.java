@@ -1,0 +1,97 @@
+package io.convoy.lab.servers;
+
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.lab.files.LabException;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.software.ServerArtifact;
+import io.convoy.lab.software.ServerSoftware;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Defines how the lab runs a voter or observer of Apache ZooKeeper, in the release that ships with Kafka 3.9. */
+public record ZooKeeperServerKind() implements ServerKind {
+
+    public static final String VERSION = "3.8.4";
+    public static final int CLIENT_PORT = 2181;
+    static final int QUORUM_PORT = 2888;
+    static final int ELECTION_PORT = 3888;
+
+    private static final String SERVER_KEY_PREFIX = "server.";
+    private static final Pattern AFTER_HOST = Pattern.compile(":.*");
+
+    @Override
+    public String software() {
+        return "zookeeper";
+    }
+
+    @Override
+    public String displayName() {
+        return "ZooKeeper";
+    }
+
+    @Override
+    public ServerArtifact artifactOf(String version) {
+        if (!version.equals(VERSION)) {
+            throw new LabException("This lab runs ZooKeeper " + VERSION + ", not " + version);
+        }
+        return ServerArtifact.forKafka(ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER);
+    }
+
+    @Override
+    public Class<?> launcherClass() {
+        return MainStarter.class;
+    }
+
+    @Override
+    public List<Integer> ports() {
+        return List.of(CLIENT_PORT, QUORUM_PORT, ELECTION_PORT);
+    }
+
+    @Override
+    public List<String> contactAddresses(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .filter(setting -> setting.getKey().startsWith(SERVER_KEY_PREFIX))
+                .flatMap(setting ->
+                        Stream.of(AFTER_HOST.matcher(setting.getValue()).replaceFirst("")))
+                .toList();
+    }
+
+    /** Returns empty, because ZooKeeper starts in a second even without a class archive. */
+    @Override
+    public Optional<Map<String, String>> standaloneSettings(String address) {
+        return Optional.empty();
+    }
+
+    /** Returns the value of the {@code server.N} setting for a voter. */
+    public static String participantSpec(String address) {
+        return "%s:%d:%d:participant;%s"
+                .formatted(address, QUORUM_PORT, ELECTION_PORT, new Endpoint(address, CLIENT_PORT));
+    }
+
+    @Override
+    public ServerCommand prepareCommand(
+            NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions) {
+        return new ZooKeeperCommandLine(node, directory, software).prepare();
+    }
+
+    @Override
+    public ServerProbe createProbe(NodeDescription node) {
+        return new LabZooKeeperProbe(new Endpoint(node.address(), CLIENT_PORT));
+    }
+
+    /**
+     * Checks only that every server is ready, because a ZooKeeper server serves clients only while it leads or follows
+     * a leader.
+     */
+    @Override
+    public Optional<String> findMembershipProblem(List<NodeDescription> nodes) {
+        return nodes.stream()
+                .filter(node -> !createProbe(node).isReady())
+                .map(node -> node.address() + " does not serve clients yet")
+                .findFirst();
+    }
+}

@@ -1,0 +1,32 @@
+package io.convoy.lab.software;
+
+import io.convoy.lab.files.LabNodeDirectory;
+import java.util.List;
+import java.util.Map;
+
+/** The options and environment for a JVM that shares a small machine with a dozen others. */
+public final class LowMemoryJvm {
+
+    public static final Map<String, String> ENVIRONMENT = Map.of("MALLOC_ARENA_MAX", "2");
+
+    private LowMemoryJvm() {}
+
+    public static List<String> jvmOptions(LabNodeDirectory directory, int heapMebibytes) {
+        return List.of(
+                "-Xms" + heapMebibytes / 2 + "m",
+                "-XX:MetaspaceSize=96m",
+                "-Xmx" + heapMebibytes + "m",
+                "-Xss512k",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:ReservedCodeCacheSize=64m",
+                "-XX:MaxDirectMemorySize=64m",
+                "-XX:-UsePerfData",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:ErrorFile=" + directory.logs().resolve("hs_err_%p.log"),
+                "-Djava.net.preferIPv4Stack=true",
+                "-Djava.io.tmpdir=" + directory.data(),
+                "-Dorg.slf4j.simpleLogger.showDateTime=true",
+                "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS");
+    }
+}

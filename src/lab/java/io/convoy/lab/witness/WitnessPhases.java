@@ -1,0 +1,39 @@
+package io.convoy.lab.witness;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The sequence of named phases in a witness's run, each with its own latencies. */
+public final class WitnessPhases {
+
+    private final List<PhaseLatencies> phases = new CopyOnWriteArrayList<>();
+    private String currentName = "start";
+    private volatile PhaseLatencies current = new PhaseLatencies(currentName);
+
+    public WitnessPhases() {
+        phases.add(current);
+    }
+
+    /** Starts a new phase, unless the current phase already has this name. */
+    public synchronized void begin(String name) {
+        if (name.equals(currentName)) {
+            return;
+        }
+        currentName = name;
+        PhaseLatencies newPhase = new PhaseLatencies(name);
+        phases.add(newPhase);
+        current = newPhase;
+    }
+
+    public PhaseLatencies current() {
+        return current;
+    }
+
+    /** Returns a report for each phase that had requests. */
+    public List<WitnessReport.Phase> reports() {
+        return phases.stream()
+                .map(PhaseLatencies::report)
+                .filter(WitnessReport.Phase::hasRequests)
+                .toList();
+    }
+}

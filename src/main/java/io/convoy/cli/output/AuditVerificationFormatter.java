@@ -1,0 +1,33 @@
+package io.convoy.cli.output;
+
+import io.convoy.api.audit.AuditVerificationBody;
+import io.convoy.api.audit.HistoryBody;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats the result of verifying the audit record. */
+public final class AuditVerificationFormatter {
+
+    private AuditVerificationFormatter() {}
+
+    public static boolean isSuccessful(AuditVerificationBody verification) {
+        return verification.intact() && verification.history().kept();
+    }
+
+    /** Describes what was checked, and each violation. */
+    public static List<String> formatLines(AuditVerificationBody verification) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                verification.intact()
+                        ? "Audit record: intact, " + verification.entries() + " entries"
+                        : "Audit record: BROKEN: " + verification.reason());
+        HistoryBody history = verification.history();
+        lines.add("History: " + history.starts() + " starts, " + history.steps() + " steps and " + history.leases()
+                + " leases checked, " + (history.kept() ? "no violation found" : history.found() + " VIOLATIONS"));
+        history.violations().forEach(violation -> lines.add("  " + violation.sentence()));
+        if (history.violations().size() < history.found()) {
+            lines.add("  and more");
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,20 @@
+package io.convoy.cli.output;
+
+import io.convoy.wave.people.Explanation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes why a cluster is or is not moving. */
+public final class ExplanationFormatter {
+
+    private ExplanationFormatter() {}
+
+    public static List<String> formatLines(Explanation explanation) {
+        List<String> lines = new ArrayList<>();
+        lines.add(explanation.cluster() + ": " + explanation.reason());
+        explanation.instructions().forEach(instruction -> lines.add("  - " + instruction));
+        explanation.expectedRelease().ifPresent(time -> lines.add("Expected release: " + TimestampFormatter.formatToMinute(time)));
+        explanation.expectedStart().ifPresent(time -> lines.add("Expected to start: " + TimestampFormatter.formatToMinute(time)));
+        return lines;
+    }
+}

@@ -1,0 +1,46 @@
+package io.convoy.cli.output;
+
+import io.convoy.api.plans.PlanDifferenceBody;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the differences between two revisions of a plan, one line for each. */
+public final class PlanDifferenceFormatter {
+
+    private static final Map<String, String> SIGNS = Map.of("ADDED", "+", "REMOVED", "-", "CHANGED", "~");
+
+    private PlanDifferenceFormatter() {}
+
+    /** Returns the lines, or an empty list if nothing differs. */
+    public static List<String> formatLines(PlanDifferenceBody difference) {
+        List<String> lines = new ArrayList<>();
+        addFields(lines, "~ ", difference.fields());
+        difference.steps().forEach(step -> {
+            lines.add(findSign(step.kind()) + " step " + step.id() + "  " + step.title());
+            addFields(lines, "    ", step.fields());
+        });
+        difference
+                .facts()
+                .forEach(fact -> lines.add("~ fact " + fact.name() + ": " + describeChange(fact.then(), fact.now())));
+        difference
+                .findings()
+                .forEach(finding -> lines.add(findSign(finding.kind()) + " " + finding.severity() + " "
+                        + finding.subject() + ": " + finding.message()));
+        return lines;
+    }
+
+    private static void addFields(List<String> lines, String prefix, List<PlanDifferenceBody.Field> fields) {
+        fields.forEach(field -> lines.add(prefix + field.pointer() + ": " + describeChange(field.then(), field.now())));
+    }
+
+    static String describeChange(@Nullable String prefix, @Nullable String after) {
+        return Objects.requireNonNullElse(prefix, "(nothing)") + " → " + Objects.requireNonNullElse(after, "(nothing)");
+    }
+
+    private static String findSign(String kind) {
+        return SIGNS.getOrDefault(kind, "~");
+    }
+}

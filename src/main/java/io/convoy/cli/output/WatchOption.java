@@ -1,0 +1,51 @@
+package io.convoy.cli.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.convoy.cli.client.Sleeper;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code --watch} option. It prints a list once and, if the option is set, keeps printing the items that change.
+ */
+public final class WatchOption {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    @Option(
+            names = {"-w", "--watch"},
+            description = "Keep showing changed lines until Ctrl-C.")
+    boolean watch;
+
+    public void printList(CommandSession session, Supplier<? extends JsonNode> items, List<Column> columns) {
+        JsonNode previous = items.get();
+        session.printList(previous, columns);
+        while (watch) {
+            Sleeper.sleep(POLL_INTERVAL);
+            JsonNode current = items.get();
+            ArrayNode changedItems = findChangedItems(previous, current);
+            if (!changedItems.isEmpty()) {
+                session.printList(changedItems, columns);
+            }
+            previous = current;
+        }
+    }
+
+    static ArrayNode findChangedItems(JsonNode previous, JsonNode current) {
+        Set<JsonNode> previousItems = new HashSet<>();
+        previous.forEach(previousItems::add);
+        ArrayNode changedItems = JsonNodeFactory.instance.arrayNode();
+        current.forEach(item -> {
+            if (!previousItems.contains(item)) {
+                changedItems.add(item);
+            }
+        });
+        return changedItems;
+    }
+}
