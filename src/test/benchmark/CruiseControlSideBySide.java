@@ -15,9 +15,9 @@ import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.Proposal;
+import io.convoy.kafka.model.AssignmentMetrics;
 import io.convoy.kafka.model.Traffic;
-import io.convoy.kafka.reassignment.Planning;
+import io.convoy.kafka.reassignment.ReassignmentFixtures;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -50,7 +50,7 @@ class CruiseControlSideBySide {
         System.out.println(cluster.name());
 
         long began = processorMillis();
-        Assignment ours = Planning.plan(cluster.request(traffic)).decision().to();
+        Assignment ours = ReassignmentFixtures.plan(cluster.request(traffic)).decision().to();
         print("Convoy", cluster, ours, traffic, processorMillis() - began);
 
         ClusterModel model = model(cluster, traffic);
@@ -151,20 +151,20 @@ class CruiseControlSideBySide {
     }
 
     private static void print(String who, BenchmarkCluster cluster, Assignment assignment, Traffic traffic, long millis) {
-        Proposal proposal = new Proposal(cluster, assignment);
+        AssignmentMetrics proposal = new AssignmentMetrics(cluster, assignment);
         System.out.printf(
                 "  %-14s copied ÷ least %.3f; distinct racks %.1f %%; off the mean: bytes %.2f %%, replicas %.2f %%,"
                         + " leaders %.2f %%, written %.2f %%, leaders in %.2f %%, out %.2f %%; fullest disk %.1f %%; %d ms%n",
                 who,
-                (double) proposal.copied() / proposal.least(),
+                (double) proposal.bytesCopied() / proposal.minBytesCopied(),
                 proposal.percentInDistinctRacks(),
-                proposal.bytesOff(),
-                proposal.replicasOff(),
-                proposal.leadersOff(),
-                proposal.farthestFromMean((state, place) -> traffic.bytesIn(state.id())),
-                proposal.farthestFromMean((state, place) -> place == 0 ? traffic.bytesIn(state.id()) : 0),
-                proposal.farthestFromMean((state, place) -> place == 0 ? traffic.bytesOut(state.id(), 3) : 0),
-                proposal.fullestDisk(),
+                proposal.bytesDeviation(),
+                proposal.replicasDeviation(),
+                proposal.leadersDeviation(),
+                proposal.maxDeviationPercent((state, place) -> traffic.bytesIn(state.id())),
+                proposal.maxDeviationPercent((state, place) -> place == 0 ? traffic.bytesIn(state.id()) : 0),
+                proposal.maxDeviationPercent((state, place) -> place == 0 ? traffic.bytesOut(state.id(), 3) : 0),
+                proposal.fullestDiskPercent(),
                 millis);
     }
 

@@ -207,7 +207,7 @@ class ArchitectureTest {
             from.getDirectDependenciesFromSelf().stream()
                     .map(dependency -> dependency.getTargetClass())
                     .filter(target -> target.getPackageName().startsWith(ROOT))
-                    .filter(target -> !Rooms.allow(Rooms.of(from), Rooms.of(target)))
+                    .filter(target -> !PackageRules.isImportAllowed(PackageRules.packageOf(from), PackageRules.packageOf(target)))
                     .forEach(target -> violations.add(from.getName() + " → " + target.getName()));
         }
 
@@ -216,8 +216,8 @@ class ArchitectureTest {
 
     @Test
     void everyRoomIsInItsTable() {
-        assertThat(CONVOY.stream().map(Rooms::of).filter(room -> room.contains(".")))
-                .allMatch(Rooms.MAY_IMPORT::containsKey);
+        assertThat(CONVOY.stream().map(PackageRules::packageOf).filter(room -> room.contains(".")))
+                .allMatch(PackageRules.ALLOWED_IMPORTS::containsKey);
     }
 
     @Test
@@ -227,7 +227,7 @@ class ArchitectureTest {
 
     @Test
     void pureRoomsKnowNeitherClocksNorFilesNorFrameworks() {
-        String[] pure = Rooms.PURE.stream().map(ROOT::concat).toArray(String[]::new);
+        String[] pure = PackageRules.PURE_PACKAGES.stream().map(ROOT::concat).toArray(String[]::new);
         classes()
                 .that()
                 .resideInAnyPackage(pure)

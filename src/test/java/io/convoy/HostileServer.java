@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 public final class HostileServer implements AutoCloseable {
 
     /** How the server treats each connection. */
-    public enum Manner {
+    public enum Behaviour {
         /** Accepts the connection and never responds. */
         SILENT,
         /** Sends a few random bytes and then nothing. */
@@ -39,46 +39,46 @@ public final class HostileServer implements AutoCloseable {
         GONE
     }
 
-    private static final byte[] CASSANDRA = {(byte) 0x84, 0, 0, 0, 0x02, 0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff};
-    private static final byte[] KAFKA = {0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0, 0, 0, 0};
+    private static final byte[] HUGE_CASSANDRA_HEADER = {(byte) 0x84, 0, 0, 0, 0x02, 0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff};
+    private static final byte[] HUGE_KAFKA_HEADER = {0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0, 0, 0, 0};
 
-    private final Manner manner;
+    private final Behaviour behaviour;
     private final ServerSocket server;
-    private final CountDownLatch over = new CountDownLatch(1);
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final ExecutorService executor = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "hostile");
         thread.setDaemon(true);
         return thread;
     });
 
-    public HostileServer(Manner manner) {
-        this.manner = manner;
+    public HostileServer(Behaviour behaviour) {
+        this.behaviour = behaviour;
         try {
             server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException("There is no free port", e);
         }
-        threads.execute(this::listen);
+        executor.execute(this::acceptConnections);
     }
 
     public int port() {
         return server.getLocalPort();
     }
 
-    private void listen() {
+    private void acceptConnections() {
         try {
             while (true) {
-                Socket caller = server.accept();
-                threads.execute(() -> answer(caller));
+                Socket client = server.accept();
+                executor.execute(() -> handleConnection(client));
             }
         } catch (IOException e) {
             // The server socket was closed.
         }
     }
 
-    private void answer(Socket caller) {
-        try (caller) {
-            speak(caller.getOutputStream());
+    private void handleConnection(Socket client) {
+        try (client) {
+            writeResponse(client.getOutputStream());
         } catch (IOException e) {
             // The client has disconnected.
         } catch (InterruptedException e) {
@@ -86,33 +86,33 @@ public final class HostileServer implements AutoCloseable {
         }
     }
 
-    private void speak(OutputStream out) throws IOException, InterruptedException {
+    private void writeResponse(OutputStream out) throws IOException, InterruptedException {
         byte[] noise = new byte[8192];
         new Random(1).nextBytes(noise);
-        switch (manner) {
-            case SILENT -> over.await();
+        switch (behaviour) {
+            case SILENT -> closed.await();
             case GARBAGE -> {
                 out.write(Arrays.copyOf(noise, 200));
-                over.await();
+                closed.await();
             }
             case HUGE_CASSANDRA, HUGE_KAFKA -> {
-                out.write(manner == Manner.HUGE_KAFKA ? KAFKA : CASSANDRA);
+                out.write(behaviour == Behaviour.HUGE_KAFKA ? HUGE_KAFKA_HEADER : HUGE_CASSANDRA_HEADER);
                 out.write(new byte[1000]);
-                over.await();
+                closed.await();
             }
             case ENDLESS -> {
-                while (over.getCount() > 0) {
+                while (closed.getCount() > 0) {
                     out.write(noise);
                 }
             }
             case DRIPPING -> {
-                while (!over.await(50, TimeUnit.MILLISECONDS)) {
+                while (!closed.await(50, TimeUnit.MILLISECONDS)) {
                     out.write(0);
                 }
             }
             case WEB -> {
                 out.write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                over.await();
+                closed.await();
             }
             case GONE -> out.flush();
         }
@@ -120,8 +120,8 @@ public final class HostileServer implements AutoCloseable {
 
     @Override
     public void close() {
-        over.countDown();
-        threads.shutdownNow();
+        closed.countDown();
+        executor.shutdownNow();
         try {
             server.close();
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** A separate database with the schema of an earlier Convoy version, for upgrade tests. */
 public final class OldDatabase {
 
-    private final PGSimpleDataSource database = new PGSimpleDataSource();
+    private final PGSimpleDataSource dataSource = new PGSimpleDataSource();
     private final String url;
 
     /**
@@ -21,36 +21,36 @@ public final class OldDatabase {
      * @param version the last Flyway migration of the earlier Convoy version
      */
     public OldDatabase(String name, String version) throws SQLException {
-        String first = Objects.requireNonNull(new PostgresForTests().start().get("quarkus.datasource.jdbc.url"));
-        database.setUrl(first);
+        String sharedUrl = Objects.requireNonNull(new PostgresForTests().start().get("quarkus.datasource.jdbc.url"));
+        dataSource.setUrl(sharedUrl);
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("create database " + name);
         }
-        url = first.replace("/convoy?", "/" + name + "?");
-        database.setUrl(url);
-        migrate(version);
+        url = sharedUrl.replace("/convoy?", "/" + name + "?");
+        dataSource.setUrl(url);
+        migrateTo(version);
     }
 
     public Connection connect() throws SQLException {
-        return database.getConnection();
+        return dataSource.getConnection();
     }
 
     /** Returns a data source whose connections have the given socket timeout. */
-    public DataSource impatient(int seconds) {
-        PGSimpleDataSource impatient = new PGSimpleDataSource();
-        impatient.setUrl(url + "&socketTimeout=" + seconds);
-        return impatient;
+    public DataSource dataSourceWithTimeout(int timeoutSeconds) {
+        PGSimpleDataSource timedDataSource = new PGSimpleDataSource();
+        timedDataSource.setUrl(url + "&socketTimeout=" + timeoutSeconds);
+        return timedDataSource;
     }
 
     /** Applies the remaining migrations, as Convoy does at startup. */
     public void upgrade() {
-        migrate("latest");
+        migrateTo("latest");
     }
 
-    private void migrate(String version) {
+    private void migrateTo(String version) {
         Flyway.configure()
-                .dataSource(database)
+                .dataSource(dataSource)
                 .javaMigrations(new QuartzTables())
                 .target(version)
                 .load()

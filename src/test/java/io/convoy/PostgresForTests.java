@@ -30,7 +30,7 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
     public Map<String, String> start() {
         return Map.of(
                 "quarkus.datasource.jdbc.url",
-                running().getJdbcUrl("convoy", "convoy") + "&password=" + PASSWORD,
+                getOrStart().getJdbcUrl("convoy", "convoy") + "&password=" + PASSWORD,
                 "quarkus.datasource.username",
                 "convoy",
                 "quarkus.datasource.password",
@@ -42,11 +42,11 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
         // Keep the database running, so that restarts of Quarkus in this JVM reuse it.
     }
 
-    private static synchronized EmbeddedPostgres running() {
+    private static synchronized EmbeddedPostgres getOrStart() {
         if (postgres == null) {
             try {
                 postgres = launch();
-                makeRole(postgres.getJdbcUrl("postgres", "postgres") + "&password=" + PASSWORD);
+                createRoleAndDatabase(postgres.getJdbcUrl("postgres", "postgres") + "&password=" + PASSWORD);
             } catch (IOException e) {
                 throw new UncheckedIOException("PostgreSQL for the tests does not start", e);
             } catch (SQLException e) {
@@ -57,7 +57,7 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
     }
 
     private static EmbeddedPostgres launch() throws IOException {
-        Path password = Files.createTempFile("convoy", ".password");
+        Path passwordFile = Files.createTempFile("convoy", ".password");
         try {
             return EmbeddedPostgres.builder()
                     .setPGStartupWait(Duration.ofSeconds(60))
@@ -65,15 +65,15 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
                     // The library passes its locale settings to initdb, so they can carry any initdb option.
                     .setLocaleConfig("auth", "scram-sha-256")
                     .setLocaleConfig(
-                            "pwfile", Files.writeString(password, PASSWORD).toString())
+                            "pwfile", Files.writeString(passwordFile, PASSWORD).toString())
                     .setConnectConfig("password", PASSWORD)
                     .start();
         } finally {
-            Files.delete(password);
+            Files.delete(passwordFile);
         }
     }
 
-    private static void makeRole(String url) throws SQLException {
+    private static void createRoleAndDatabase(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             statement.execute("create role convoy login createdb password '" + PASSWORD + "'");

@@ -13,20 +13,20 @@ public final class ProgramCalls {
 
     private ProgramCalls() {}
 
-    public static Response put(String yaml) {
-        return put(yaml, "");
+    public static Response putProgram(String yaml) {
+        return putProgram(yaml, "");
     }
 
     /** Writes the program with a query string such as {@code ?allowEmpty=true}. */
-    public static Response put(String yaml, String query) {
-        String tag = get("/api/v1/program").header("ETag");
-        return over(tag)
+    public static Response putProgram(String yaml, String query) {
+        String etag = get("/api/v1/program").header("ETag");
+        return withPrecondition(etag)
                 .contentType("application/yaml")
                 .body(yaml.getBytes(StandardCharsets.UTF_8))
                 .put("/api/v1/program" + query);
     }
 
-    private static RequestSpecification over(@Nullable String tag) {
-        return tag == null ? given().header("If-None-Match", "*") : given().header("If-Match", tag);
+    private static RequestSpecification withPrecondition(@Nullable String etag) {
+        return etag == null ? given().header("If-None-Match", "*") : given().header("If-Match", etag);
     }
 }

@@ -16,14 +16,14 @@ import java.util.concurrent.atomic.AtomicReference;
 @Singleton
 public class ShiftedClock extends Clock {
 
-    private final AtomicReference<Duration> shift = new AtomicReference<>(Duration.ZERO);
+    private final AtomicReference<Duration> offset = new AtomicReference<>(Duration.ZERO);
 
-    public void forward(Duration by) {
-        shift.accumulateAndGet(by, Duration::plus);
+    public void advance(Duration amount) {
+        offset.accumulateAndGet(amount, Duration::plus);
     }
 
     public void reset() {
-        shift.set(Duration.ZERO);
+        offset.set(Duration.ZERO);
     }
 
     @Override
@@ -38,6 +38,6 @@ public class ShiftedClock extends Clock {
 
     @Override
     public Instant instant() {
-        return Clock.systemUTC().instant().plus(shift.get());
+        return Clock.systemUTC().instant().plus(offset.get());
     }
 }

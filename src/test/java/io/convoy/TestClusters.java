@@ -27,9 +27,9 @@ public final class TestClusters {
      * Returns a Cassandra cluster with three nodes in {@code dc_old} (10.0.0.1 …) and three planned nodes in {@code
      * dc_new} (10.0.1.1 …).
      */
-    public static Cluster moving(String name) {
-        Datacenter source = datacenter(name, "dc_old", "10.0.0.");
-        Datacenter target = datacenter(name, "dc_new", "10.0.1.");
+    public static Cluster withTargetDatacenter(String name) {
+        Datacenter source = createDatacenter(name, "dc_old", "10.0.0.");
+        Datacenter target = createDatacenter(name, "dc_new", "10.0.1.");
         return new CassandraCluster(
                 new ClusterProfile(
                         new ClusterName(name),
@@ -44,11 +44,11 @@ public final class TestClusters {
                         Optional.empty())));
     }
 
-    private static Datacenter datacenter(String cluster, String name, String network) {
+    private static Datacenter createDatacenter(String cluster, String name, String addressPrefix) {
         List<Node> nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> new Node(
                         cluster + "-" + name + "-" + number,
-                        Optional.of(network + number),
+                        Optional.of(addressPrefix + number),
                         "rack" + number,
                         Optional.empty()))
                 .toList();

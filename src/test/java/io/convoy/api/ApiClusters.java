@@ -12,16 +12,16 @@ public final class ApiClusters {
 
     private ApiClusters() {}
 
-    public static ClusterName imported() {
+    public static ClusterName importNewCluster() {
         String name = "fake-" + UUID.randomUUID().toString().substring(0, 8);
-        given().body(yaml(name))
+        given().body(inventoryYaml(name))
                 .post("/api/v1/inventory/imports?format=yaml")
                 .then()
                 .statusCode(200);
         return new ClusterName(name);
     }
 
-    public static String yaml(String name) {
+    public static String inventoryYaml(String name) {
         return """
                 apiVersion: convoy/v1
                 kind: Inventory

@@ -9,7 +9,7 @@ import static org.hamcrest.Matchers.equalTo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
-import io.convoy.api.HostileCalls.Target;
+import io.convoy.api.FuzzRequestGenerator.FuzzTarget;
 import io.convoy.api.RawHttp.Reply;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Role;
@@ -60,15 +60,15 @@ class AttackTest {
 
     @BeforeEach
     void aWaveThatMoves() {
-        clusters = fleet.approved(2, Duration.ofHours(1));
+        clusters = fleet.importAndApprove(2, Duration.ofHours(1));
         program();
         given().post("/api/v1/waves/attacked/start").then().statusCode(200);
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> fleet.state(clusters.get(0)).isPresent());
+                .until(() -> fleet.findRunState(clusters.get(0)).isPresent());
     }
 
     private void program() {
-        ProgramCalls.put("waves: [{name: attacked, clusters: " + clusters + "}]")
+        ProgramCalls.putProgram("waves: [{name: attacked, clusters: " + clusters + "}]")
                 .then()
                 .statusCode(200);
     }
@@ -79,23 +79,23 @@ class AttackTest {
                         "/api/v1/holds/{scope}", scope));
         program();
         given().post("/api/v1/waves/attacked/abort").then().statusCode(200);
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void whateverIsSentTheAnswerComesSoonAndTellsNothingOfConvoysInsides() throws IOException {
         attack(
-                calls().targets(),
+                calls().listTargets(),
                 role -> role.isEmpty()
                         ? "X-Convoy-Actor: eve"
-                        : "Authorization: Bearer " + TokensForTests.token("eve", role));
+                        : "Authorization: Bearer " + TokensForTests.createToken("eve", role));
     }
 
     @Test
     void theSameHoldsForEveryPageAndFormOfTheConsole() throws IOException {
         // Signing out would leave the other forms without the role.
-        List<Target> pages = ConsoleOperations.all().stream()
+        List<FuzzTarget> pages = ConsoleOperations.all().stream()
                 .filter(page -> !page.path().equals("/ui/sign-out"))
                 .toList();
 
@@ -103,25 +103,25 @@ class AttackTest {
                 pages,
                 role -> role.isEmpty()
                         ? "Sec-Fetch-Site: same-origin"
-                        : TokensForTests.signedIn(TokensForTests.token("eve", role)));
+                        : TokensForTests.sessionHeaders(TokensForTests.createToken("eve", role)));
     }
 
-    private HostileCalls calls() throws IOException {
-        return new HostileCalls(
+    private FuzzRequestGenerator calls() throws IOException {
+        return new FuzzRequestGenerator(
                 new ObjectMapper().readTree(get("/q/openapi?format=json").asByteArray()), right(), documents());
     }
 
-    private void attack(List<Target> targets, UnaryOperator<String> headersOfRole) throws IOException {
-        HostileCalls calls = calls();
+    private void attack(List<FuzzTarget> targets, UnaryOperator<String> headersOfRole) throws IOException {
+        FuzzRequestGenerator calls = calls();
         List<String> found = new ArrayList<>();
 
         for (String role : roles()) {
             String authorization = headersOfRole.apply(role);
-            for (Target target : targets) {
+            for (FuzzTarget target : targets) {
                 for (int number = 0; number < EACH; number++) {
                     long seed = Objects.hash(SEED, role, target.toString(), number);
                     if (ONLY.filter(only -> only != seed).isEmpty()) {
-                        byte[] request = calls.request(target, authorization, seed);
+                        byte[] request = calls.generateRequest(target, authorization, seed);
                         complaint(RawHttp.send(request, LONGEST))
                                 .ifPresent(complaint -> found.add("%s by '%s', -Dconvoy.attack=%d: %s%n%s"
                                         .formatted(target, role, seed, complaint, shortened(request))));
@@ -144,8 +144,8 @@ class AttackTest {
     }
 
     private static Optional<String> complaint(Reply reply) {
-        if (reply.status() == 0 || reply.status() >= 500 || reply.took().compareTo(LONGEST) > 0) {
-            return Optional.of(reply.status() + " after " + reply.took() + "\n" + shortened(reply.text()));
+        if (reply.status() == 0 || reply.status() >= 500 || reply.duration().compareTo(LONGEST) > 0) {
+            return Optional.of(reply.status() + " after " + reply.duration() + "\n" + shortened(reply.text()));
         }
         if (reply.text().contains("<!DOCTYPE html>") && reply.text().contains("<script>alert")) {
             return Optional.of("a script of the caller's is in the page\n" + shortened(reply.text()));
@@ -192,7 +192,7 @@ class AttackTest {
     private Map<String, String> documents() {
         return Map.of(
                 "/api/v1/inventory/imports",
-                ApiClusters.yaml("attacked-" + clusters.get(0)),
+                ApiClusters.inventoryYaml("attacked-" + clusters.get(0)),
                 "/api/v1/program/calendars",
                 """
                 BEGIN:VCALENDAR

@@ -70,15 +70,15 @@ class AutomationApiTest {
 
     @BeforeEach
     void aClusterThatNobodyHasAskedFor() {
-        name = ApiClusters.imported();
+        name = ApiClusters.importNewCluster();
         path = "/api/v1/clusters/" + name;
-        guard.node(name, "10.0.0.1", true);
+        guard.addNode(name, "10.0.0.1", true);
     }
 
     @AfterEach
     void reset() {
         clock.reset();
-        probe.speaksAgain(name);
+        probe.unblockProbes(name);
         freezes.release(inventory.get(name).cluster(), run);
     }
 
@@ -112,7 +112,7 @@ class AutomationApiTest {
     void aRebuildingNodeForbidsSchemaChangesAndMovesTheVersion() {
         int before = get(path + "/status").path("version");
 
-        probe.rebuilds(name, 0.417);
+        probe.startRebuild(name, 0.417);
 
         Response after = get(path + "/status?wait=20s&since=" + before);
         after.then()
@@ -227,8 +227,8 @@ class AutomationApiTest {
     @Test
     void whatWasSeenTooLongAgoReadsAsNotAllowed() {
         get(path + "/schema-changes").then().statusCode(200);
-        probe.fallsSilent(name);
-        clock.forward(Duration.ofSeconds(20));
+        probe.blockProbes(name);
+        clock.advance(Duration.ofSeconds(20));
 
         get(path + "/status")
                 .then()
@@ -241,7 +241,7 @@ class AutomationApiTest {
 
     @Test
     void aClusterThatCannotBeAskedReadsAsNotAllowed() {
-        probe.refuses(name);
+        probe.markUnreachable(name);
 
         get(path + "/status")
                 .then()
@@ -305,7 +305,7 @@ class AutomationApiTest {
     void aPermitIsNotRenewedWhileANodeStreams() {
         String id = permit("PT10M").then().statusCode(201).extract().path("id");
         int before = get(path + "/status").path("version");
-        probe.rebuilds(name, 0.1);
+        probe.startRebuild(name, 0.1);
         get(path + "/status?wait=50s&since=" + before).then().body("fullyAvailable", equalTo(false));
 
         given().contentType(ContentType.JSON)

@@ -50,8 +50,8 @@ class AutomationScriptsTest {
 
     @BeforeEach
     void aClusterWithoutAFreeze() {
-        cluster = ApiClusters.imported();
-        guard.node(cluster, "10.0.0.1", true);
+        cluster = ApiClusters.importNewCluster();
+        guard.addNode(cluster, "10.0.0.1", true);
         permits = RestAssured.baseURI + ":" + RestAssured.port + "/api/v1/clusters/" + cluster + "/schema-permits";
         seen = directory.resolve("permits-while-the-command-ran.json");
     }

@@ -24,42 +24,42 @@ import java.util.stream.Stream;
  */
 final class ConsoleOperations {
 
-    static final String FORM = "application/x-www-form-urlencoded";
+    static final String FORM_MEDIA_TYPE = "application/x-www-form-urlencoded";
 
     private ConsoleOperations() {}
 
-    static List<HostileCalls.Target> all() {
+    static List<FuzzRequestGenerator.FuzzTarget> all() {
         return CompiledClasses.listAnnotated("io.convoy.ui", Path.class).stream()
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(GET.class) || method.isAnnotationPresent(POST.class))
-                .map(ConsoleOperations::target)
-                .sorted(Comparator.comparing(HostileCalls.Target::toString))
+                .map(ConsoleOperations::toTarget)
+                .sorted(Comparator.comparing(FuzzRequestGenerator.FuzzTarget::toString))
                 .toList();
     }
 
-    private static HostileCalls.Target target(Method method) {
+    private static FuzzRequestGenerator.FuzzTarget toTarget(Method method) {
         ObjectNode operation = JsonNodeFactory.instance.objectNode();
         for (Parameter parameter : method.getParameters()) {
-            describe(parameter, operation);
+            addParameter(parameter, operation);
             if (parameter.isAnnotationPresent(BeanParam.class)) {
-                Arrays.stream(parameter.getType().getDeclaredFields()).forEach(field -> describe(field, operation));
+                Arrays.stream(parameter.getType().getDeclaredFields()).forEach(field -> addParameter(field, operation));
             }
         }
-        String path = (path(method.getDeclaringClass()) + path(method)).replaceAll(": [^/]*}", "}");
-        return new HostileCalls.Target(method.isAnnotationPresent(GET.class) ? "GET" : "POST", path, operation);
+        String path = (pathOf(method.getDeclaringClass()) + pathOf(method)).replaceAll(": [^/]*}", "}");
+        return new FuzzRequestGenerator.FuzzTarget(method.isAnnotationPresent(GET.class) ? "GET" : "POST", path, operation);
     }
 
-    private static String path(AnnotatedElement element) {
+    private static String pathOf(AnnotatedElement element) {
         return element.isAnnotationPresent(Path.class)
                 ? element.getAnnotation(Path.class).value()
                 : "";
     }
 
-    private static void describe(AnnotatedElement element, ObjectNode operation) {
-        BiConsumer<String, String> add = (place, name) ->
-                operation.withArray("parameters").addObject().put("in", place).put("name", name);
-        Stream.ofNullable(element.getAnnotation(PathParam.class)).forEach(one -> add.accept("path", one.value()));
-        Stream.ofNullable(element.getAnnotation(QueryParam.class)).forEach(one -> add.accept("query", one.value()));
-        Stream.ofNullable(element.getAnnotation(FormParam.class)).forEach(one -> add.accept("form", one.value()));
+    private static void addParameter(AnnotatedElement element, ObjectNode operation) {
+        BiConsumer<String, String> add = (location, name) ->
+                operation.withArray("parameters").addObject().put("in", location).put("name", name);
+        Stream.ofNullable(element.getAnnotation(PathParam.class)).forEach(annotation -> add.accept("path", annotation.value()));
+        Stream.ofNullable(element.getAnnotation(QueryParam.class)).forEach(annotation -> add.accept("query", annotation.value()));
+        Stream.ofNullable(element.getAnnotation(FormParam.class)).forEach(annotation -> add.accept("form", annotation.value()));
     }
 }

@@ -33,7 +33,7 @@ class FirstReleaseCallsTest {
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -60,7 +60,7 @@ class FirstReleaseCallsTest {
     @Test
     void theProgramIsWrittenBackAsItWasReadAndOnlyNewEmptySelectorsAreRefused() {
         String emptied = "{name: emptied, select: 'team=dissolved'}";
-        ProgramCalls.put("waves: [" + emptied + "]", "?allowEmpty=true").then().statusCode(200);
+        ProgramCalls.putProgram("waves: [" + emptied + "]", "?allowEmpty=true").then().statusCode(200);
 
         put(get("/api/v1/program").asString()).then().statusCode(200);
         put("waves: [{name: typo, select: 'team=shoop'}, " + emptied + "]")

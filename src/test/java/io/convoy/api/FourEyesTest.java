@@ -1,7 +1,7 @@
 package io.convoy.api;
 
-import static io.convoy.api.TokensForTests.token;
-import static io.convoy.api.TokensForTests.with;
+import static io.convoy.api.TokensForTests.createToken;
+import static io.convoy.api.TokensForTests.withToken;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.containsString;
@@ -51,28 +51,28 @@ class FourEyesTest {
 
     @BeforeEach
     void aWaveOfOneCluster() {
-        ann = token("ann", "planner", "reviewer", "operator");
-        bob = token("bob", "reviewer", "operator");
-        planner.sees(new Fact("nodes", "3", Fact.Weight.BINDING));
-        given().body(ApiClusters.yaml(name)
+        ann = createToken("ann", "planner", "reviewer", "operator");
+        bob = createToken("bob", "reviewer", "operator");
+        planner.resetWithFacts(new Fact("nodes", "3", Fact.Weight.BINDING));
+        given().body(ApiClusters.inventoryYaml(name)
                         .replace("cassandra-add-datacenter", FakePlanner.STRATEGY)
                         .replace("staging", "development"))
                 .post("/api/v1/inventory/imports")
                 .then()
                 .statusCode(200);
-        ProgramCalls.put("waves: [{name: two, clusters: [" + name + "]}]")
+        ProgramCalls.putProgram("waves: [{name: two, clusters: [" + name + "]}]")
                 .then()
                 .statusCode(200);
     }
 
     @AfterEach
     void noProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void whoHadAPlanMadeDoesNotApproveItAndWhoApprovedItDoesNotStartIt() {
-        String digest = with(ann).post(plans).then().statusCode(201).extract().path("digest");
+        String digest = withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
 
         approve(ann, digest)
                 .then()
@@ -80,7 +80,7 @@ class FourEyesTest {
                 .body("missing", equalTo("plan.approve"))
                 .body("detail", containsString("someone else must approve it"));
         approve(bob, digest).then().statusCode(200);
-        with(bob)
+        withToken(bob)
                 .post("/api/v1/waves/two/start")
                 .then()
                 .statusCode(403)
@@ -90,24 +90,24 @@ class FourEyesTest {
 
     @Test
     void anotherTokenOfTheSamePersonIsNoOtherPerson() {
-        String digest = with(ann).post(plans).then().statusCode(201).extract().path("digest");
+        String digest = withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
 
-        approve(token("ann", "administrator"), digest).then().statusCode(403);
+        approve(createToken("ann", "administrator"), digest).then().statusCode(403);
     }
 
     @Test
     void whoStartedTheWaveDoesNotApproveWhatThenStarts() {
-        String digest = with(ann).post(plans).then().statusCode(201).extract().path("digest");
-        with(bob).post("/api/v1/waves/two/start").then().statusCode(200);
+        String digest = withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
+        withToken(bob).post("/api/v1/waves/two/start").then().statusCode(200);
 
         approve(bob, digest).then().statusCode(403).body("detail", containsString("You started the wave"));
     }
 
     @Test
     void whoApprovedAPlanDoesNotConfirmItsPointOfNoReturn() {
-        planner.asks(new GeneralStep.PointOfNoReturn("Clients write to the new nodes only."));
+        planner.setStep(new GeneralStep.PointOfNoReturn("Clients write to the new nodes only."));
         Digest digest = new Digest(
-                with(ann).post(plans).then().statusCode(201).extract().path("digest"));
+                withToken(ann).post(plans).then().statusCode(201).extract().path("digest"));
         given().contentType(ContentType.JSON)
                 .body(Map.of("digest", digest.value()))
                 .put(plans + "/latest/approval")
@@ -132,7 +132,7 @@ class FourEyesTest {
     }
 
     private Response approve(String token, String digest) {
-        return with(token)
+        return withToken(token)
                 .contentType(ContentType.JSON)
                 .body(Map.of("digest", digest))
                 .put(plans + "/latest/approval");

@@ -1,6 +1,6 @@
 package io.convoy.api;
 
-import static io.convoy.api.TokensForTests.with;
+import static io.convoy.api.TokensForTests.withToken;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -64,10 +64,10 @@ class GuardedApiTest {
     @Test
     void figuresOfTheWholeFleetAreForThoseWhoMaySeeIt() {
         get("/q/metrics").then().statusCode(401).body(not(containsString("convoy_")));
-        with(token("viewer@tenant:acme")).get("/q/metrics").then().statusCode(401);
-        with(token("automation")).get("/q/metrics").then().statusCode(401);
+        withToken(token("viewer@tenant:acme")).get("/q/metrics").then().statusCode(401);
+        withToken(token("automation")).get("/q/metrics").then().statusCode(401);
 
-        with(token("viewer")).get("/q/metrics").then().statusCode(200).body(containsString("convoy_runs"));
+        withToken(token("viewer")).get("/q/metrics").then().statusCode(200).body(containsString("convoy_runs"));
     }
 
     @Test
@@ -81,19 +81,19 @@ class GuardedApiTest {
     @Test
     void aGateThatNobodyMayAnswerIsNamedBeforeTheClusterStarts() {
         tokens.listAll().forEach(token -> tokens.revoke(token.id(), ANN));
-        planner.sees(new Fact("nodes", "3", Fact.Weight.BINDING));
+        planner.resetWithFacts(new Fact("nodes", "3", Fact.Weight.BINDING));
         ClusterName cluster = new ClusterName("gated-" + System.nanoTime());
-        RequestSpecification reviewer = with(token("administrator"));
-        String file = ApiClusters.yaml(cluster.value()).replace("cassandra-add-datacenter", FakePlanner.STRATEGY);
+        RequestSpecification reviewer = withToken(token("administrator"));
+        String file = ApiClusters.inventoryYaml(cluster.value()).replace("cassandra-add-datacenter", FakePlanner.STRATEGY);
         reviewer.body(file).post("/api/v1/inventory/imports").then().statusCode(200);
         String plans = "/api/v1/clusters/" + cluster + "/plans";
-        String digest = with(token("planner"))
+        String digest = withToken(token("planner"))
                 .post(plans)
                 .then()
                 .statusCode(201)
                 .extract()
                 .path("digest");
-        with(token("reviewer"))
+        withToken(token("reviewer"))
                 .contentType(ContentType.JSON)
                 .body(Map.of("digest", digest))
                 .put(plans + "/latest/approval")
@@ -114,17 +114,17 @@ class GuardedApiTest {
         String unknown = "convoy_0123456789_" + "0".repeat(56);
 
         for (int tried = 0; tried < 60; tried++) {
-            with(unknown).get("/api/v1/me");
+            withToken(unknown).get("/api/v1/me");
         }
 
-        with(unknown)
+        withToken(unknown)
                 .get("/api/v1/me")
                 .then()
                 .statusCode(429)
                 .header("Retry-After", "60")
                 .body("detail", containsString("unknown tokens"));
-        with(known).get("/api/v1/me").then().statusCode(200);
-        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> with(other)
+        withToken(known).get("/api/v1/me").then().statusCode(200);
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> withToken(other)
                 .get("/api/v1/audit?subject=access&last=1000")
                 .then()
                 .statusCode(200)

@@ -54,8 +54,8 @@ class HeldPollBench {
     @Test
     void thousandsWait() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
-            ClusterName name = ApiClusters.imported();
-            guard.node(name, "10.0.0.1", true);
+            ClusterName name = ApiClusters.importNewCluster();
+            guard.addNode(name, "10.0.0.1", true);
             measure(name, round == 0);
         }
     }

@@ -42,7 +42,7 @@ class HostileRequestsTest {
                 .post("/api/v1/inventory/imports?format=yaml")
                 .then()
                 .statusCode(422);
-        ProgramCalls.put("null").then().statusCode(422);
+        ProgramCalls.putProgram("null").then().statusCode(422);
         given().contentType(ContentType.JSON)
                 .body("{\"reason\": \"x\", \"until\": \"+999999999-12-31T00:00:00Z\"}")
                 .put("/api/v1/holds/cluster:far")
@@ -224,21 +224,21 @@ class HostileRequestsTest {
                 .post("/api/v1/runs/{id}/steps/{step}/confirmation", UUID.randomUUID(), " ")
                 .then()
                 .statusCode(422);
-        ProgramCalls.put("waves:\n  - {name: a}: b").then().statusCode(422).body(not(containsString("snakeyaml")));
+        ProgramCalls.putProgram("waves:\n  - {name: a}: b").then().statusCode(422).body(not(containsString("snakeyaml")));
     }
 
     @Test
     void aReaderCannotMakeCalendarTokensWithoutEnd() {
-        String reader = TokensForTests.token("collector", "viewer");
+        String reader = TokensForTests.createToken("collector", "viewer");
 
-        List<String> made = Stream.generate(() -> TokensForTests.with(reader)
+        List<String> made = Stream.generate(() -> TokensForTests.withToken(reader)
                         .post("/api/v1/calendar/feed")
                         .<String>path("token"))
                 .limit(11)
                 .toList();
 
-        TokensForTests.with(made.get(0)).get("/api/v1/me").then().statusCode(401);
-        TokensForTests.with(made.get(1)).get("/api/v1/me").then().statusCode(200);
-        TokensForTests.with(reader).get("/api/v1/me").then().statusCode(200);
+        TokensForTests.withToken(made.get(0)).get("/api/v1/me").then().statusCode(401);
+        TokensForTests.withToken(made.get(1)).get("/api/v1/me").then().statusCode(200);
+        TokensForTests.withToken(reader).get("/api/v1/me").then().statusCode(200);
     }
 }

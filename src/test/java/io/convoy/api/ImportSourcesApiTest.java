@@ -48,13 +48,13 @@ class ImportSourcesApiTest {
 
     @Test
     void theCommandLineSendsSuchAForm() throws IOException {
-        ConvoyClient convoy = new ConvoyClient(URI.create("http://127.0.0.1:" + RestAssured.port), Optional.empty());
+        ConvoyClient client = new ConvoyClient(URI.create("http://127.0.0.1:" + RestAssured.port), Optional.empty());
         Path samples = SAMPLES.toPath();
         MultipartForm files = MultipartForm.of(
                 List.of(samples.resolve("workbook.xlsx"), samples.resolve("ec2.json")),
                 Optional.of(samples.resolve("cmdb-mapping.yaml")));
 
-        JsonNode answer = convoy.postForm("/inventory/imports?fleet=sources&dryRun=true", files);
+        JsonNode answer = client.postForm("/inventory/imports?fleet=sources&dryRun=true", files);
 
         assertThat(answer.path("recognisedAs"))
                 .extracting(JsonNode::asText)

@@ -61,7 +61,7 @@ class ImportedLoginsTest {
     }
 
     private static ValidatableResponse byPlanner(String changed) {
-        return TokensForTests.with(TokensForTests.token("eve", "planner"))
+        return TokensForTests.withToken(TokensForTests.createToken("eve", "planner"))
                 .body(changed)
                 .post("/api/v1/inventory/imports")
                 .then();
@@ -77,7 +77,7 @@ class ImportedLoginsTest {
     @Test
     void notInTheConsole() {
         given().header("Sec-Fetch-Site", "same-origin")
-                .cookie("convoy-session", TokensForTests.session(TokensForTests.token("eve", "planner")))
+                .cookie("convoy-session", TokensForTests.openSession(TokensForTests.createToken("eve", "planner")))
                 .formParam(
                         "content",
                         Base64.getEncoder()

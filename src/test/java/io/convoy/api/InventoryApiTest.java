@@ -28,7 +28,7 @@ class InventoryApiTest {
 
     @Test
     void anImportIsTriedOutDoneAndRepeatedWithoutEffect() {
-        String file = ApiClusters.yaml(name);
+        String file = ApiClusters.inventoryYaml(name);
 
         given().body(file)
                 .post("/api/v1/inventory/imports?format=yaml&dryRun=true")
@@ -57,7 +57,7 @@ class InventoryApiTest {
 
     @Test
     void clustersAreListedPageByPageAndFiltered() {
-        given().body(ApiClusters.yaml(name)).post("/api/v1/inventory/imports");
+        given().body(ApiClusters.inventoryYaml(name)).post("/api/v1/inventory/imports");
 
         get("/api/v1/clusters?q=" + name)
                 .then()
@@ -167,7 +167,7 @@ class InventoryApiTest {
     @Test
     void theAuditTellsWhoDidWhatAndIsWhole() {
         given().header("X-Convoy-Actor", "ann@example.com")
-                .body(ApiClusters.yaml(name))
+                .body(ApiClusters.inventoryYaml(name))
                 .post("/api/v1/inventory/imports");
 
         get("/api/v1/audit?subject=fleet:fleet-" + name)

@@ -44,12 +44,12 @@ class MovedClusterTest {
 
     @BeforeEach
     void oneHasMoved() {
-        moved = fleet.approved(1, Duration.ofMillis(100)).get(0);
-        waiting = fleet.imported(1, Duration.ofHours(5)).get(0);
+        moved = fleet.importAndApprove(1, Duration.ofMillis(100)).get(0);
+        waiting = fleet.importClusters(1, Duration.ofHours(5)).get(0);
         String program = "limits: {clusters: 1}\n"
                 + "freezes: [{name: year-end, from: 2099-12-24, to: 2099-12-31, reason: '<script>'}]\n"
                 + "waves: [{name: pilot, clusters: [" + moved + ", " + waiting + "]}]";
-        ProgramCalls.put(program, "?comment=The pilots").then().statusCode(200);
+        ProgramCalls.putProgram(program, "?comment=The pilots").then().statusCode(200);
         given().post("/api/v1/waves/pilot/start").then().statusCode(200);
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
@@ -58,8 +58,8 @@ class MovedClusterTest {
 
     @AfterEach
     void forgetTheProgram() {
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -117,7 +117,7 @@ class MovedClusterTest {
                 .get("/api/v1/clusters")
                 .then()
                 .statusCode(403);
-        get("/api/v1/calendar/feed.ics?token=" + TokensForTests.token("eve", "viewer"))
+        get("/api/v1/calendar/feed.ics?token=" + TokensForTests.createToken("eve", "viewer"))
                 .then()
                 .statusCode(409);
     }
@@ -165,7 +165,7 @@ class MovedClusterTest {
                 .then()
                 .statusCode(200)
                 .body(containsString("/api/v1/calendar/feed.ics?token="));
-        form().multiPart("file", "fleet.yaml", ApiClusters.yaml("from-a-form").getBytes(StandardCharsets.UTF_8))
+        form().multiPart("file", "fleet.yaml", ApiClusters.inventoryYaml("from-a-form").getBytes(StandardCharsets.UTF_8))
                 .post("/ui/settings/import")
                 .then()
                 .statusCode(200)

@@ -1,7 +1,7 @@
 package io.convoy.api;
 
-import static io.convoy.api.TokensForTests.token;
-import static io.convoy.api.TokensForTests.with;
+import static io.convoy.api.TokensForTests.createToken;
+import static io.convoy.api.TokensForTests.withToken;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,16 +39,16 @@ class NeighboursTest {
 
     @BeforeEach
     void aRegionIsHeldWhileBothMove() {
-        own = fleet.approved(3, Duration.ofHours(1));
-        foreign = fleet.approved(2, Duration.ofHours(1));
-        ProgramCalls.put("limits: {clusters: 3}\nwaves: [{name: theirs, clusters: " + foreign
+        own = fleet.importAndApprove(3, Duration.ofHours(1));
+        foreign = fleet.importAndApprove(2, Duration.ofHours(1));
+        ProgramCalls.putProgram("limits: {clusters: 3}\nwaves: [{name: theirs, clusters: " + foreign
                         + "}, {name: ours, clusters: " + own + "}]")
                 .then()
                 .statusCode(200);
         given().post("/api/v1/waves/theirs/start").then().statusCode(200);
         given().post("/api/v1/waves/ours/start").then().statusCode(200);
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> fleet.state(own.get(0)).isPresent());
+                .until(() -> fleet.findRunState(own.get(0)).isPresent());
         given().contentType(ContentType.JSON)
                 .body("{\"reason\": \"outage at " + foreign.get(0) + "\"}")
                 .put("/api/v1/holds/region:" + fleet.region())
@@ -64,16 +64,16 @@ class NeighboursTest {
         given().delete("/api/v1/holds/region:" + fleet.region());
         given().post("/api/v1/waves/theirs/abort");
         given().post("/api/v1/waves/ours/abort");
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void noAnswerTellsOfThem() throws Exception {
-        String authorization = "Authorization: Bearer " + token("eve", "on-call@wave:ours", "auditor@wave:ours");
+        String authorization = "Authorization: Bearer " + createToken("eve", "on-call@wave:ours", "auditor@wave:ours");
 
         for (ClusterName cluster : List.of(own.get(0), own.get(2))) {
-            for (Operation operation : Operation.all()) {
+            for (ApiOperation operation : ApiOperation.listAll()) {
                 if (operation.verb().equals("GET")) {
                     String answer = RawHttp.send(
                                     request("GET", operation.path(), operation.produces(), cluster, authorization),
@@ -95,8 +95,8 @@ class NeighboursTest {
 
     @Test
     void noPageTellsOfThemAndNoFormReachesThem() throws Exception {
-        String session = TokensForTests.signedIn(token("eve", "administrator@wave:ours"));
-        for (HostileCalls.Target page : ConsoleOperations.all()) {
+        String session = TokensForTests.sessionHeaders(createToken("eve", "administrator@wave:ours"));
+        for (FuzzRequestGenerator.FuzzTarget page : ConsoleOperations.all()) {
             if (page.verb().equals("GET")) {
                 for (ClusterName cluster : List.of(own.get(0), own.get(2))) {
                     assertThat(RawHttp.send(request("GET", page.path(), "*/*", cluster, session), SOON)
@@ -136,18 +136,18 @@ class NeighboursTest {
 
     @Test
     void aWaveWithoutClustersIsNotStartedAndItsOperatorIsToldSo() {
-        ProgramCalls.put(
+        ProgramCalls.putProgram(
                         "waves: [{name: theirs, clusters: " + foreign + "}, {name: ours, clusters: " + own
                                 + "}, {name: empty, select: tier=none}]",
                         "?allowEmpty=true")
                 .then()
                 .statusCode(200);
 
-        with(token("eve", "operator@wave:empty"))
+        withToken(createToken("eve", "operator@wave:empty"))
                 .post("/api/v1/waves/empty/start")
                 .then()
                 .statusCode(409);
-        with(token("eve", "operator@wave:empty"))
+        withToken(createToken("eve", "operator@wave:empty"))
                 .get("/api/v1/waves/empty")
                 .then()
                 .statusCode(200)

@@ -40,7 +40,7 @@ class PathTricksTest {
     void aViewerDoesNotReadTheAuditRecord(String path) throws Exception {
         URI uri = URI.create(RestAssured.baseURI + ":" + RestAssured.port + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
-                .header("Authorization", "Bearer " + TokensForTests.token("eve", "viewer"))
+                .header("Authorization", "Bearer " + TokensForTests.createToken("eve", "viewer"))
                 .build();
 
         assertThat(client.send(request, BodyHandlers.ofString()).statusCode()).isIn(400, 401, 403, 404);

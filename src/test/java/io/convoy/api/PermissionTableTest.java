@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Where this fails for a new operation, what was expected is what belongs into {@code docs/security.md}. */
 class PermissionTableTest {
 
-    private static final List<Operation> OPERATIONS = Operation.all();
+    private static final List<ApiOperation> OPERATIONS = ApiOperation.listAll();
 
     @Test
     void everyOperationSaysWhatItNeeds() {

@@ -38,8 +38,8 @@ class PlanApiTest {
 
     @BeforeEach
     void aClusterWithoutAPlan() {
-        planner.sees(THREE);
-        given().body(ApiClusters.yaml(name).replace("cassandra-add-datacenter", FakePlanner.STRATEGY))
+        planner.resetWithFacts(THREE);
+        given().body(ApiClusters.inventoryYaml(name).replace("cassandra-add-datacenter", FakePlanner.STRATEGY))
                 .post("/api/v1/inventory/imports")
                 .then()
                 .statusCode(200);
@@ -84,7 +84,7 @@ class PlanApiTest {
     @Test
     void twoRevisionsAreCompared() {
         given().post(path);
-        planner.sees(FOUR);
+        planner.resetWithFacts(FOUR);
         given().post(path).then().statusCode(201);
 
         get(path + "/2/diff?against=1")
@@ -117,7 +117,7 @@ class PlanApiTest {
     @Test
     void aStalePlanIsNotApprovedAndTheChangedFactsAreNamed() {
         String digest = given().post(path).path("digest");
-        planner.sees(FOUR);
+        planner.resetWithFacts(FOUR);
 
         approve("{\"digest\":\"" + digest + "\"}")
                 .then()

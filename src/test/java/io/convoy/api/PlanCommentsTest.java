@@ -35,8 +35,8 @@ class PlanCommentsTest {
 
     @BeforeEach
     void aPlan() {
-        planner.sees(new Fact("nodes", "3", Fact.Weight.BINDING));
-        given().body(ApiClusters.yaml(name).replace("cassandra-add-datacenter", FakePlanner.STRATEGY))
+        planner.resetWithFacts(new Fact("nodes", "3", Fact.Weight.BINDING));
+        given().body(ApiClusters.inventoryYaml(name).replace("cassandra-add-datacenter", FakePlanner.STRATEGY))
                 .post("/api/v1/inventory/imports")
                 .then()
                 .statusCode(200);
@@ -92,7 +92,7 @@ class PlanCommentsTest {
                 .body("phases[0].steps[0].undoNote", equalTo("A question needs none."))
                 .body("phases[0].steps[0].approved", equalTo(false));
         approve().then().statusCode(200);
-        planner.sees(new Fact("nodes", "4", Fact.Weight.BINDING));
+        planner.resetWithFacts(new Fact("nodes", "4", Fact.Weight.BINDING));
         given().post(path + "/plans").then().statusCode(201);
 
         get(path + "/plans/latest/review")

@@ -42,7 +42,7 @@ class PollBench {
 
     @Test
     void conditionalPollsBesideAnEmptyEndpoint() throws Exception {
-        String status = "/api/v1/clusters/" + ApiClusters.imported() + "/status";
+        String status = "/api/v1/clusters/" + ApiClusters.importNewCluster() + "/status";
         byte[] poll = request(status, "If-None-Match: " + get(status).header("ETag") + "\r\n");
         byte[] empty = request("/empty", "");
         List<Double> ratios = new ArrayList<>();

@@ -34,33 +34,33 @@ class ProgramApiTest {
 
     @BeforeEach
     void twoClusters() {
-        first = ApiClusters.imported();
-        second = ApiClusters.imported();
+        first = ApiClusters.importNewCluster();
+        second = ApiClusters.importNewCluster();
     }
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void whatSelectsNoClusterIsRefusedUnlessThatIsMeant() {
         String nobody = "windows: [{name: n, select: 'tier=platinum', from: '01:00', to: '02:00'}]";
 
-        ProgramCalls.put(nobody)
+        ProgramCalls.putProgram(nobody)
                 .then()
                 .statusCode(422)
                 .body("problems[0].pointer", equalTo("/windows/0/select"))
                 .body("problems[0].message", containsString("selects 0 clusters"));
-        ProgramCalls.put("freezes: [{name: f, select: 'team=nobody', from: 2026-12-24, to: 2026-12-26}]")
+        ProgramCalls.putProgram("freezes: [{name: f, select: 'team=nobody', from: 2026-12-24, to: 2026-12-26}]")
                 .then()
                 .statusCode(422);
-        ProgramCalls.put("waves: [{name: one, clusters: [" + first.value() + "x]}]")
+        ProgramCalls.putProgram("waves: [{name: one, clusters: [" + first.value() + "x]}]")
                 .then()
                 .statusCode(422)
                 .body("problems[0].message", containsString("did you mean '" + first + "'?"));
 
-        ProgramCalls.put(nobody, "?allowEmpty=true").then().statusCode(200);
+        ProgramCalls.putProgram(nobody, "?allowEmpty=true").then().statusCode(200);
         get("/api/v1/program/selections").then().body("items[0].clusters", equalTo(0));
     }
 
@@ -132,9 +132,9 @@ class ProgramApiTest {
 
     @Test
     void everyVersionOfTheProgramCanBeReadAgain() {
-        ProgramCalls.put("limits: {clusters: 3}").then().statusCode(200);
+        ProgramCalls.putProgram("limits: {clusters: 3}").then().statusCode(200);
         String newest = get("/api/v1/program/versions").jsonPath().getString("items[0].version");
-        ProgramCalls.put("limits: {clusters: 4}").then().statusCode(200);
+        ProgramCalls.putProgram("limits: {clusters: 4}").then().statusCode(200);
 
         get("/api/v1/program/versions/" + newest).then().body("limits.clusters", equalTo(3));
         get("/api/v1/program/versions/999999999").then().statusCode(404);
@@ -168,7 +168,7 @@ class ProgramApiTest {
     @Test
     void twoManagersDoNotOverwriteEachOther() {
         String program = "limits: {clusters: 2}";
-        ProgramCalls.put(program).then().statusCode(200);
+        ProgramCalls.putProgram(program).then().statusCode(200);
         String seenByBoth = get("/api/v1/program").header("ETag");
 
         System.setProperty("convoy.api.require-if-match", "true");
@@ -187,17 +187,17 @@ class ProgramApiTest {
 
     @Test
     void aWaveThatHasLeftTheProgramIsNotStartedWhenAnotherTakesItsName() {
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + first + "]}]")
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + first + "]}]")
                 .then()
                 .statusCode(200);
         given().post("/api/v1/waves/pilot/start").then().statusCode(200).body("state", equalTo("STARTED"));
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + first + ", " + second + "]}]")
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + first + ", " + second + "]}]")
                 .then()
                 .statusCode(200);
         get("/api/v1/clusters/" + second + "/explain").then().body("keptBy", equalTo("JOINED_LATER"));
 
-        ProgramCalls.put("{}").then().statusCode(200);
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + second + "]}]")
+        ProgramCalls.putProgram("{}").then().statusCode(200);
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + second + "]}]")
                 .then()
                 .statusCode(200);
 

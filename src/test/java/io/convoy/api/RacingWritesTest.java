@@ -40,7 +40,7 @@ class RacingWritesTest {
 
     @Test
     void theFirstProgramIsOnePersons() throws Exception {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
         QuarkusTransaction.requiringNew()
                 .run(() -> entities.createNativeQuery("delete from program").executeUpdate());
 
@@ -51,14 +51,14 @@ class RacingWritesTest {
                 .statusCode());
 
         assertThat(answers).containsOnlyOnce(200).containsOnly(200, 412);
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void anythingElseIsWrittenOnce() throws Exception {
-        planner.sees(new Fact("nodes", "3", Fact.Weight.BINDING));
+        planner.resetWithFacts(new Fact("nodes", "3", Fact.Weight.BINDING));
         String name = "race-" + System.nanoTime();
-        String file = ApiClusters.yaml(name).replace("cassandra-add-datacenter", FakePlanner.STRATEGY);
+        String file = ApiClusters.inventoryYaml(name).replace("cassandra-add-datacenter", FakePlanner.STRATEGY);
         String cluster = "/api/v1/clusters/" + new ClusterName(name);
 
         assertThat(atOnce(() ->

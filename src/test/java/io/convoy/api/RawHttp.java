@@ -17,15 +17,15 @@ import java.util.regex.Pattern;
 /** Sends raw bytes to the test server, because HTTP client libraries refuse to send malformed requests. */
 final class RawHttp {
 
-    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
-    private static final String STREAM = "text/event-stream";
-    private static final int MOST_READ = 4 << 20;
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
+    private static final String EVENT_STREAM_TYPE = "text/event-stream";
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
     /**
      * Sign-in requests use a separate source address, so that the throttling of wrong tokens does not affect other
      * tests.
      */
-    private static final String GUESSER = "127.66.0.1";
+    private static final String SIGN_IN_SOURCE_ADDRESS = "127.66.0.1";
 
     private RawHttp() {}
 
@@ -34,49 +34,49 @@ final class RawHttp {
      *
      * @param status the HTTP status, or 0 if there was no response
      */
-    record Reply(int status, String text, Duration took) {}
+    record Reply(int status, String text, Duration duration) {}
 
     /**
      * Sends a request and reads the response. The timeout applies to each read, and an event stream is not read to its
      * end.
      */
-    static Reply send(byte[] request, Duration longest) throws IOException {
-        long begin = System.nanoTime();
-        ByteArrayOutputStream read = new ByteArrayOutputStream();
+    static Reply send(byte[] request, Duration readTimeout) throws IOException {
+        long startNanos = System.nanoTime();
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
         try (Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(),
                 RestAssured.port,
-                InetAddress.getByName(isSignIn(request) ? GUESSER : "127.0.0.1"),
+                InetAddress.getByName(isSignIn(request) ? SIGN_IN_SOURCE_ADDRESS : "127.0.0.1"),
                 0)) {
-            socket.setSoTimeout((int) longest.toMillis());
+            socket.setSoTimeout((int) readTimeout.toMillis());
             socket.getOutputStream().write(request);
-            read(socket.getInputStream(), read);
+            readResponse(socket.getInputStream(), received);
         } catch (SocketTimeoutException | SocketException e) {
             // Use what has arrived so far. The server may close the connection before it has read the whole request.
         }
-        String text = read.toString(StandardCharsets.UTF_8);
-        Matcher status = STATUS.matcher(text);
+        String text = received.toString(StandardCharsets.UTF_8);
+        Matcher status = STATUS_LINE.matcher(text);
         return new Reply(
                 status.lookingAt() ? Integer.parseInt(status.group(1)) : 0,
                 text,
-                Duration.ofNanos(System.nanoTime() - begin));
+                Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
     private static boolean isSignIn(byte[] request) {
         return new String(request, StandardCharsets.ISO_8859_1).startsWith("POST /sign-in");
     }
 
-    private static void read(InputStream answer, ByteArrayOutputStream read) throws IOException {
-        byte[] part = new byte[8192];
-        int length = answer.read(part);
-        while (length >= 0 && read.size() < MOST_READ) {
-            read.write(part, 0, length);
-            if (new String(part, 0, length, StandardCharsets.ISO_8859_1)
+    private static void readResponse(InputStream input, ByteArrayOutputStream received) throws IOException {
+        byte[] buffer = new byte[8192];
+        int length = input.read(buffer);
+        while (length >= 0 && received.size() < MAX_RESPONSE_BYTES) {
+            received.write(buffer, 0, length);
+            if (new String(buffer, 0, length, StandardCharsets.ISO_8859_1)
                     .toLowerCase(Locale.ROOT)
-                    .contains(STREAM)) {
+                    .contains(EVENT_STREAM_TYPE)) {
                 return;
             }
-            length = answer.read(part);
+            length = input.read(buffer);
         }
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @QuarkusTestResource(PostgresForTests.class)
 class RoleMatrixTest {
 
-    private static final List<Operation> OPERATIONS = Operation.all();
+    private static final List<ApiOperation> OPERATIONS = ApiOperation.listAll();
     private static final long SEED = Long.getLong("convoy.seed", 20_261_217L);
 
     private final Random random = new Random(SEED);
@@ -44,10 +44,10 @@ class RoleMatrixTest {
     @ParameterizedTest
     @EnumSource(Role.class)
     void aRoleForTheWholeFleetMayDoWhatTheTableSays(Role role) throws Exception {
-        String token = TokensForTests.token("matrix", role.word());
+        String token = TokensForTests.createToken("matrix", role.word());
         String nowhere = "nowhere-" + random.nextInt(1_000_000);
 
-        for (Operation operation : OPERATIONS) {
+        for (ApiOperation operation : OPERATIONS) {
             Answer answer = ask(operation, nowhere, token);
 
             expect(role.allows(operation.permission()), answer, operation);
@@ -60,9 +60,9 @@ class RoleMatrixTest {
         String tenant = "t" + UUID.randomUUID();
         String own = clusterOf(tenant);
         String foreign = clusterOf("other-" + tenant);
-        String token = TokensForTests.token("matrix", role.word() + "@tenant:" + tenant);
+        String token = TokensForTests.createToken("matrix", role.word() + "@tenant:" + tenant);
 
-        for (Operation operation : OPERATIONS) {
+        for (ApiOperation operation : OPERATIONS) {
             boolean allowed = role.allows(operation.permission());
             if (operation.path().contains("/clusters/{name}")
                     || operation.path().contains("{scope}")) {
@@ -74,12 +74,12 @@ class RoleMatrixTest {
             } else if (operation.path().contains("/runs/{id}")) {
                 assertThat(ask(operation, own, token).status()).isEqualTo(404);
             } else {
-                expect(allowed && operation.isForAnyPart(), ask(operation, own, token), operation);
+                expect(allowed && operation.acceptsScopedRole(), ask(operation, own, token), operation);
             }
         }
     }
 
-    private static void expect(boolean allowed, Answer answer, Operation operation) {
+    private static void expect(boolean allowed, Answer answer, ApiOperation operation) {
         if (allowed) {
             assertThat(answer.status())
                     .as("%s: %s", operation, answer)
@@ -95,7 +95,7 @@ class RoleMatrixTest {
 
     private String clusterOf(String tenant) {
         String name = "matrix-" + UUID.randomUUID().toString().substring(0, 8);
-        String yaml = ApiClusters.yaml(name)
+        String yaml = ApiClusters.inventoryYaml(name)
                 .replace("cassandra-add-datacenter", FakePlanner.STRATEGY)
                 .replace("    tier: gold\n", "    tier: gold\n    labels: {customer: " + tenant + "}\n");
         RestAssured.given().body(yaml).post("/api/v1/inventory/imports").then().statusCode(200);
@@ -103,7 +103,7 @@ class RoleMatrixTest {
     }
 
     /** With a body that says nothing: whoever gets past the gate changes nothing. */
-    private Answer ask(Operation operation, String cluster, String token) throws IOException, InterruptedException {
+    private Answer ask(ApiOperation operation, String cluster, String token) throws IOException, InterruptedException {
         String path = operation
                 .path()
                 .replace("{scope}", "cluster:" + cluster)
@@ -140,6 +140,6 @@ class RoleMatrixTest {
                         .map(String::valueOf)
                         .filter(path -> path.startsWith("/api/")))
                 .containsExactlyInAnyOrderElementsOf(
-                        OPERATIONS.stream().map(Operation::path).distinct().toList());
+                        OPERATIONS.stream().map(ApiOperation::path).distinct().toList());
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.api;
 
-import static io.convoy.api.TokensForTests.made;
-import static io.convoy.api.TokensForTests.token;
-import static io.convoy.api.TokensForTests.with;
+import static io.convoy.api.TokensForTests.requestToken;
+import static io.convoy.api.TokensForTests.createToken;
+import static io.convoy.api.TokensForTests.withToken;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
@@ -42,14 +42,14 @@ class TokensApiTest {
 
     @Test
     void aTokenIsShownOnceAndWorksAtOnce() {
-        Response made = made("ann", "viewer", "operator@environment:staging");
+        Response made = requestToken("ann", "viewer", "operator@environment:staging");
         made.then()
                 .statusCode(201)
                 .body("token", startsWith("convoy_"))
                 .header("Location", containsString("/api/v1/tokens/"));
         String id = made.path("id");
 
-        with(made.path("token"))
+        withToken(made.path("token"))
                 .get("/api/v1/me")
                 .then()
                 .statusCode(200)
@@ -64,19 +64,19 @@ class TokensApiTest {
 
     @Test
     void aTokenThatWasExchangedRevokedOrHasEndedIsRefused() {
-        Response made = made("ann", "viewer");
+        Response made = requestToken("ann", "viewer");
         String old = made.path("token");
         String renewed = given().post("/api/v1/tokens/" + made.path("id") + "/rotate")
                 .then()
                 .statusCode(200)
                 .extract()
                 .path("token");
-        with(old).get("/api/v1/me").then().statusCode(401).header("WWW-Authenticate", "Bearer");
-        with(renewed).get("/api/v1/me").then().statusCode(200);
+        withToken(old).get("/api/v1/me").then().statusCode(401).header("WWW-Authenticate", "Bearer");
+        withToken(renewed).get("/api/v1/me").then().statusCode(200);
 
         given().delete("/api/v1/tokens/" + made.path("id")).then().statusCode(204);
-        with(renewed).get("/api/v1/me").then().statusCode(401);
-        with(renewed + "0").get("/api/v1/me").then().statusCode(401);
+        withToken(renewed).get("/api/v1/me").then().statusCode(401);
+        withToken(renewed + "0").get("/api/v1/me").then().statusCode(401);
 
         String short1 = given().contentType(ContentType.JSON)
                 .body(Map.of(
@@ -88,16 +88,16 @@ class TokensApiTest {
                         clock.instant().plusSeconds(60).toString()))
                 .post("/api/v1/tokens")
                 .path("token");
-        with(short1).get("/api/v1/me").then().statusCode(200);
-        clock.forward(Duration.ofMinutes(2));
-        with(short1).get("/api/v1/me").then().statusCode(401);
+        withToken(short1).get("/api/v1/me").then().statusCode(200);
+        clock.advance(Duration.ofMinutes(2));
+        withToken(short1).get("/api/v1/me").then().statusCode(401);
     }
 
     @Test
     void theAuditRecordNamesThePersonAndTheToken() {
-        Response made = made("ann", "on-call");
+        Response made = requestToken("ann", "on-call");
 
-        with(made.path("token"))
+        withToken(made.path("token"))
                 .contentType(ContentType.JSON)
                 .body("{\"reason\": \"smoke\"}")
                 .put("/api/v1/holds/cluster:audited?allowEmpty=true")
@@ -114,10 +114,10 @@ class TokensApiTest {
 
     @Test
     void anOrderThatMakesNoSenseSaysWhy() {
-        made("ann").then().statusCode(422).body("problems[0].pointer", equalTo("/roles"));
-        made("", "viewer").then().statusCode(422).body("problems[0].pointer", equalTo("/name"));
-        made("ann", "boss").then().statusCode(422).body("problems[0].message", containsString("viewer, planner"));
-        made("ann", "viewer@environment:prod")
+        requestToken("ann").then().statusCode(422).body("problems[0].pointer", equalTo("/roles"));
+        requestToken("", "viewer").then().statusCode(422).body("problems[0].pointer", equalTo("/name"));
+        requestToken("ann", "boss").then().statusCode(422).body("problems[0].message", containsString("viewer, planner"));
+        requestToken("ann", "viewer@environment:prod")
                 .then()
                 .statusCode(422)
                 .body("problems[0].message", containsString("staging"));
@@ -126,12 +126,12 @@ class TokensApiTest {
 
     @Test
     void listsHoldOnlyWhatTheCallerMaySee() {
-        String name = ApiClusters.imported().value();
-        String viewer = token("eve", "viewer@environment:production", "viewer@tenant:nobody");
+        String name = ApiClusters.importNewCluster().value();
+        String viewer = createToken("eve", "viewer@environment:production", "viewer@tenant:nobody");
 
         get("/api/v1/clusters?q=" + name).then().body("items", hasSize(1));
-        with(viewer).get("/api/v1/clusters?q=" + name).then().statusCode(200).body("items", hasSize(0));
-        with(token("eve", "viewer@environment:staging"))
+        withToken(viewer).get("/api/v1/clusters?q=" + name).then().statusCode(200).body("items", hasSize(0));
+        withToken(createToken("eve", "viewer@environment:staging"))
                 .get("/api/v1/clusters?q=" + name)
                 .then()
                 .body("items.name", equalTo(List.of(name)));
@@ -139,14 +139,14 @@ class TokensApiTest {
 
     @Test
     void whyARegionIsHeldIsNotForEverybodyInIt() {
-        String standing = "/api/v1/clusters/" + ApiClusters.imported() + "/standing";
+        String standing = "/api/v1/clusters/" + ApiClusters.importNewCluster() + "/standing";
         String region = "/api/v1/holds/region:aws/us-east-1";
         given().contentType(ContentType.JSON)
                 .body("{\"reason\": \"outage at acme\"}")
                 .put(region);
 
         get(standing).then().body("holds.reason", hasItem("outage at acme"));
-        with(token("eve", "viewer@environment:staging"))
+        withToken(createToken("eve", "viewer@environment:staging"))
                 .get(standing)
                 .then()
                 .body("holds.scope", hasItem("region:aws/us-east-1"))
@@ -156,10 +156,10 @@ class TokensApiTest {
 
     @Test
     void jobsGiveBackNoPermitsButTheirOwn() {
-        String path = "/api/v1/clusters/" + ApiClusters.imported() + "/schema-permits";
-        String nightly = token("nightly", "automation");
-        String weekly = token("weekly", "automation");
-        String permit = with(nightly)
+        String path = "/api/v1/clusters/" + ApiClusters.importNewCluster() + "/schema-permits";
+        String nightly = createToken("nightly", "automation");
+        String weekly = createToken("weekly", "automation");
+        String permit = withToken(nightly)
                 .contentType(ContentType.JSON)
                 .body("{\"ttl\": \"PT60S\", \"purpose\": \"drop staging tables\"}")
                 .post(path)
@@ -168,18 +168,18 @@ class TokensApiTest {
                 .extract()
                 .path("id");
 
-        with(weekly).get(path).then().body("items", hasSize(0));
-        with(weekly).delete(path + "/" + permit).then().statusCode(403).body("missing", equalTo("permit.manage"));
-        with(nightly).get(path).then().body("items", hasSize(1));
-        with(nightly).delete(path + "/" + permit).then().statusCode(204);
+        withToken(weekly).get(path).then().body("items", hasSize(0));
+        withToken(weekly).delete(path + "/" + permit).then().statusCode(403).body("missing", equalTo("permit.manage"));
+        withToken(nightly).get(path).then().body("items", hasSize(1));
+        withToken(nightly).delete(path + "/" + permit).then().statusCode(204);
     }
 
     @Test
     void theAuditRecordTellsOnceWhoTriedWhatTheyMayNot() {
-        Response made = made("eve", "viewer");
+        Response made = requestToken("eve", "viewer");
 
-        with(made.path("token")).get("/api/v1/audit").then().statusCode(403).body("missing", equalTo("audit.read"));
-        with(made.path("token")).get("/api/v1/audit").then().statusCode(403);
+        withToken(made.path("token")).get("/api/v1/audit").then().statusCode(403).body("missing", equalTo("audit.read"));
+        withToken(made.path("token")).get("/api/v1/audit").then().statusCode(403);
 
         get("/api/v1/audit?subject=access&limit=1000")
                 .then()

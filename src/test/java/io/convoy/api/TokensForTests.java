@@ -13,26 +13,26 @@ public final class TokensForTests {
 
     private TokensForTests() {}
 
-    static Response made(String name, String... roles) {
+    static Response requestToken(String name, String... roles) {
         return given().contentType(ContentType.JSON)
                 .body(Map.of("name", name, "roles", List.of(roles)))
                 .post("/api/v1/tokens");
     }
 
-    public static String token(String name, String... roles) {
-        return made(name, roles).then().statusCode(201).extract().path("token");
+    public static String createToken(String name, String... roles) {
+        return requestToken(name, roles).then().statusCode(201).extract().path("token");
     }
 
-    public static RequestSpecification with(String token) {
+    public static RequestSpecification withToken(String token) {
         return given().header("Authorization", "Bearer " + token);
     }
 
     /** Returns the headers that a browser sends to the console after signing in with the token. */
-    static String signedIn(String token) {
-        return "Sec-Fetch-Site: same-origin\r\nCookie: convoy-session=" + session(token);
+    static String sessionHeaders(String token) {
+        return "Sec-Fetch-Site: same-origin\r\nCookie: convoy-session=" + openSession(token);
     }
 
-    static String session(String token) {
+    static String openSession(String token) {
         return given().redirects()
                 .follow(false)
                 .header("Sec-Fetch-Site", "same-origin")

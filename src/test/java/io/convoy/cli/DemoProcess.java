@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class DemoProcess {
 
-    private static final long LONGEST_MINUTES = 30;
+    private static final long TIMEOUT_MINUTES = 30;
 
     private DemoProcess() {}
 
@@ -37,14 +37,14 @@ final class DemoProcess {
 
     private static String awaitSuccess(Process demo) throws IOException, InterruptedException {
         // On this signal the demo stops its own servers, which also closes its output.
-        CompletableFuture.delayedExecutor(LONGEST_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
-        List<String> told = new ArrayList<>();
+        CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
+        List<String> outputLines = new ArrayList<>();
         try (BufferedReader output = demo.inputReader()) {
-            output.lines().peek(System.out::println).forEach(told::add);
+            output.lines().peek(System.out::println).forEach(outputLines::add);
         }
 
-        assertThat(demo.waitFor()).as(String.join("\n", told)).isZero();
-        return String.join("\n", told);
+        assertThat(demo.waitFor()).as(String.join("\n", outputLines)).isZero();
+        return String.join("\n", outputLines);
     }
 
     private static Process start(String... options) throws IOException {

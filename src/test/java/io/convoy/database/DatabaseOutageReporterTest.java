@@ -33,7 +33,7 @@ class DatabaseOutageReporterTest {
         lost.clearIfRecovered();
         assertThat(lost.currentOutage()).isPresent();
 
-        clock.forward(Duration.ofSeconds(3));
+        clock.advance(Duration.ofSeconds(3));
         lost.clearIfRecovered();
 
         assertThat(health.call().getStatus()).isEqualTo(Status.UP);
@@ -44,11 +44,11 @@ class DatabaseOutageReporterTest {
     void itIsToldAgainEveryMinute() {
         lost.recordFailure(FULL);
         var first = lost.currentOutage().orElseThrow().lastReportedAt();
-        clock.forward(Duration.ofSeconds(59));
+        clock.advance(Duration.ofSeconds(59));
         lost.recordFailure(FULL);
         assertThat(lost.currentOutage().orElseThrow().lastReportedAt()).isEqualTo(first);
 
-        clock.forward(Duration.ofSeconds(2));
+        clock.advance(Duration.ofSeconds(2));
         lost.recordFailure(FULL);
 
         assertThat(lost.currentOutage().orElseThrow().lastReportedAt()).isAfter(first);

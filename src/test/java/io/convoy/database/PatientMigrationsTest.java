@@ -21,7 +21,7 @@ class PatientMigrationsTest {
     void aMigrationTakesAsLongAsItNeedsAndNothingElseDoes() throws Exception {
         OldDatabase database = new OldDatabase("patient_" + System.nanoTime(), "1");
 
-        try (Connection usual = database.impatient(1).getConnection()) {
+        try (Connection usual = database.dataSourceWithTimeout(1).getConnection()) {
             assertThatThrownBy(() -> sleep(usual)).isInstanceOf(SQLException.class);
         }
 
@@ -32,7 +32,7 @@ class PatientMigrationsTest {
 
     private static FluentConfiguration slow(OldDatabase database) {
         return Flyway.configure()
-                .dataSource(database.impatient(1))
+                .dataSource(database.dataSourceWithTimeout(1))
                 .locations(new String[0])
                 .ignoreMigrationPatterns("*:*")
                 .javaMigrations(new Slow());

@@ -41,9 +41,9 @@ class AcceptedManifestsIT {
     @ParameterizedTest
     @MethodSource("io.convoy.deployment.ChartTest#combinations")
     void theChart(Map<String, ?> values) {
-        List<String> unknown = Chart.rendered(values).stream()
+        List<String> unknown = HelmChart.renderManifests(values).stream()
                 .filter(manifest -> !isAccepted(manifest))
-                .map(manifest -> manifest.text("apiVersion"))
+                .map(manifest -> manifest.textAt("apiVersion"))
                 .distinct()
                 .toList();
 
@@ -53,14 +53,14 @@ class AcceptedManifestsIT {
     @ParameterizedTest
     @ValueSource(strings = {"old", "new"})
     void theRolesOnBothSides(String side) throws IOException {
-        assertThat(Manifest.all(Files.readString(Path.of("k8s", "rbac", side + ".yaml"))))
+        assertThat(Manifest.parseAll(Files.readString(Path.of("k8s", "rbac", side + ".yaml"))))
                 .isNotEmpty()
                 .allMatch(AcceptedManifestsIT::isAccepted);
     }
 
     @Test
     void aMisspeltFieldWouldBeFound() {
-        Manifest wrong = Manifest.all("""
+        Manifest wrong = Manifest.parseAll("""
                 apiVersion: v1
                 kind: ConfigMap
                 metadata: {name: wrong}
@@ -72,7 +72,7 @@ class AcceptedManifestsIT {
 
     /** False when the server has no such kind; fails when it has one and refuses the object. */
     private static boolean isAccepted(Manifest manifest) {
-        String version = manifest.text("apiVersion");
+        String version = manifest.textAt("apiVersion");
         String group = (version.contains("/") ? "apis/" : "api/") + version;
         Optional<String> path = API.get(group).stream()
                 .flatMap(served -> StreamSupport.stream(served.path("resources").spliterator(), false))

@@ -46,7 +46,7 @@ class ChartTest {
 
     @Test
     void helmFindsNothingToComplainOf() {
-        LintResult result = Chart.lint();
+        LintResult result = HelmChart.lint();
 
         assertThat(result.isFailed()).as("%s", result.getMessages()).isFalse();
     }
@@ -54,42 +54,42 @@ class ChartTest {
     @ParameterizedTest
     @MethodSource("combinations")
     void whatObjectsNameIsThere(Map<String, ?> values) {
-        List<Manifest> manifests = Chart.rendered(values);
+        List<Manifest> manifests = HelmChart.renderManifests(values);
 
         for (Manifest manifest : manifests) {
-            assertThat(manifest.everywhere("volumeMounts").flatMap(ChartTest::names))
+            assertThat(manifest.findAllValues("volumeMounts").flatMap(ChartTest::names))
                     .as("volumes of %s", manifest.kind())
-                    .isSubsetOf(manifest.everywhere("volumes")
+                    .isSubsetOf(manifest.findAllValues("volumes")
                             .flatMap(ChartTest::names)
                             .toList());
-            assertThat(manifest.everywhere("claimName").filter("convoy"::equals))
+            assertThat(manifest.findAllValues("claimName").filter("convoy"::equals))
                     .allMatch(claim -> names(manifests, "PersistentVolumeClaim").contains(claim));
-            assertThat(manifest.everywhere("serviceAccountName"))
+            assertThat(manifest.findAllValues("serviceAccountName"))
                     .allMatch(account -> names(manifests, "ServiceAccount").contains(account));
         }
-        Object labels = one(manifests, "Deployment").at("spec", "template", "metadata", "labels");
-        assertThat(manifests.stream().flatMap(manifest -> manifest.everywhere("matchLabels")))
+        Object labels = one(manifests, "Deployment").valueAt("spec", "template", "metadata", "labels");
+        assertThat(manifests.stream().flatMap(manifest -> manifest.findAllValues("matchLabels")))
                 .isNotEmpty()
                 .allMatch(labels::equals);
-        assertThat(one(manifests, "Service").at("spec", "selector")).isEqualTo(labels);
+        assertThat(one(manifests, "Service").valueAt("spec", "selector")).isEqualTo(labels);
     }
 
     @Test
     void noPodHasMoreRightsThanItNeeds(@TempDir Path temporary) {
-        assertThat(List.of(one(Chart.rendered(Map.of()), "Deployment"), Chart.test(temporary)))
+        assertThat(List.of(one(HelmChart.renderManifests(Map.of()), "Deployment"), HelmChart.renderTestPod(temporary)))
                 .allSatisfy(manifest -> {
-                    assertThat(manifest.everywhere("readOnlyRootFilesystem")).containsExactly(true);
-                    assertThat(manifest.everywhere("runAsNonRoot")).containsExactly(true);
-                    assertThat(manifest.everywhere("allowPrivilegeEscalation")).containsExactly(false);
-                    assertThat(manifest.everywhere("drop")).containsExactly(List.of("ALL"));
-                    assertThat(manifest.everywhere("automountServiceAccountToken"))
+                    assertThat(manifest.findAllValues("readOnlyRootFilesystem")).containsExactly(true);
+                    assertThat(manifest.findAllValues("runAsNonRoot")).containsExactly(true);
+                    assertThat(manifest.findAllValues("allowPrivilegeEscalation")).containsExactly(false);
+                    assertThat(manifest.findAllValues("drop")).containsExactly(List.of("ALL"));
+                    assertThat(manifest.findAllValues("automountServiceAccountToken"))
                             .containsExactly(false);
                 });
     }
 
     @Test
     void convoyMayGetExactlyTheSecretsThatInventoriesMayName() {
-        List<Manifest> manifests = Chart.rendered(Map.of(
+        List<Manifest> manifests = HelmChart.renderManifests(Map.of(
                 "clusterSecrets.kubernetes[0]",
                 "orders/cql",
                 "clusterSecrets.kubernetes[1]",
@@ -99,36 +99,36 @@ class ChartTest {
 
         assertThat(manifests)
                 .filteredOn(manifest -> manifest.kind().equals("Role"))
-                .allSatisfy(role -> assertThat(role.everywhere("verbs")).containsExactly(List.of("get")))
-                .extracting(role -> role.text("metadata", "namespace")
-                        + role.everywhere("resourceNames").toList())
+                .allSatisfy(role -> assertThat(role.findAllValues("verbs")).containsExactly(List.of("get")))
+                .extracting(role -> role.textAt("metadata", "namespace")
+                        + role.findAllValues("resourceNames").toList())
                 .containsExactlyInAnyOrder("orders[[cql, jmx]]", "clicks[[scram]]");
         assertThat(names(manifests, "RoleBinding")).hasSize(2);
         Manifest deployment = one(manifests, "Deployment");
-        assertThat(deployment.everywhere("automountServiceAccountToken")).containsExactly(true);
-        assertThat(deployment.everywhere("value")).contains("orders/cql,clicks/scram,orders/jmx");
-        assertThat(names(Chart.rendered(Map.of()), "Role")).isEmpty();
+        assertThat(deployment.findAllValues("automountServiceAccountToken")).containsExactly(true);
+        assertThat(deployment.findAllValues("value")).contains("orders/cql,clicks/scram,orders/jmx");
+        assertThat(names(HelmChart.renderManifests(Map.of()), "Role")).isEmpty();
     }
 
     @Test
     void aPostgresqlOfItsOwnHasOneInstance() {
-        Manifest deployment = one(Chart.rendered(Map.of("database.own", true, "replicas", 3)), "Deployment");
+        Manifest deployment = one(HelmChart.renderManifests(Map.of("database.own", true, "replicas", 3)), "Deployment");
 
-        assertThat(deployment.at("spec", "replicas")).isEqualTo(1);
-        assertThat(deployment.text("spec", "strategy", "type")).isEqualTo("Recreate");
+        assertThat(deployment.valueAt("spec", "replicas")).isEqualTo(1);
+        assertThat(deployment.textAt("spec", "strategy", "type")).isEqualTo("Recreate");
     }
 
     @Test
     void settingsKeepTheirForm() {
         Manifest settings = one(
-                Chart.rendered(Map.of(
+                HelmChart.renderManifests(Map.of(
                         "settings.convoy\\.execution\\.workers",
                         1000000,
                         "settings.convoy\\.four-eyes\\.environments",
                         "production")),
                 "ConfigMap");
 
-        assertThat(settings.text("data", "application.properties"))
+        assertThat(settings.textAt("data", "application.properties"))
                 .contains("\nconvoy.execution.workers=1000000\n")
                 .contains("\nconvoy.four-eyes.environments=production\n");
     }
@@ -136,7 +136,7 @@ class ChartTest {
     @ParameterizedTest
     @ValueSource(strings = {"replica", "image.name", "database.password", "settings.password"})
     void aValueThatDoesNotExistIsRefused(String value) {
-        assertThatThrownBy(() -> Chart.text(Map.of(value, "3"))).hasMessageContaining(value.replaceAll(".*\\.", ""));
+        assertThatThrownBy(() -> HelmChart.renderYaml(Map.of(value, "3"))).hasMessageContaining(value.replaceAll(".*\\.", ""));
     }
 
     private static Manifest one(List<Manifest> manifests, String kind) {

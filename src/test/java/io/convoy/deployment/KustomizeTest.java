@@ -31,7 +31,7 @@ class KustomizeTest {
     private static final Map<String, ?> WATCHED = Map.of("replicas", 3, "monitoring.enabled", true);
 
     private static final Map<Path, String> RENDERED = Map.of(
-            FOLDER.resolve("base/convoy.yaml"), Chart.text(USUAL),
+            FOLDER.resolve("base/convoy.yaml"), HelmChart.renderYaml(USUAL),
             OVERLAYS.resolve("single/volume.yaml"), added(SINGLE),
             OVERLAYS.resolve("ha/monitoring.yaml"), added(WATCHED));
 
@@ -47,11 +47,11 @@ class KustomizeTest {
     /** The objects that are there only with these values. */
     private static String added(Map<String, ?> values) {
         Set<String> usual =
-                Chart.rendered(USUAL).stream().map(KustomizeTest::identity).collect(Collectors.toSet());
-        return Arrays.stream(Chart.text(values).split("(?m)^---\n"))
+                HelmChart.renderManifests(USUAL).stream().map(KustomizeTest::identity).collect(Collectors.toSet());
+        return Arrays.stream(HelmChart.renderYaml(values).split("(?m)^---\n"))
                 .filter(document -> !document.isBlank())
                 .filter(document ->
-                        !usual.contains(identity(Manifest.all(document).get(0))))
+                        !usual.contains(identity(Manifest.parseAll(document).get(0))))
                 .map("---\n"::concat)
                 .collect(Collectors.joining());
     }
@@ -72,8 +72,8 @@ class KustomizeTest {
                         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl"))),
                 "There is no kubectl here, which builds the overlays of k8s/kustomize");
 
-        assertThat(built("single")).containsExactlyInAnyOrderElementsOf(Chart.rendered(SINGLE));
-        assertThat(built("ha")).containsExactlyInAnyOrderElementsOf(Chart.rendered(WATCHED));
+        assertThat(built("single")).containsExactlyInAnyOrderElementsOf(HelmChart.renderManifests(SINGLE));
+        assertThat(built("ha")).containsExactlyInAnyOrderElementsOf(HelmChart.renderManifests(WATCHED));
     }
 
     private static List<Manifest> built(String overlay) throws IOException, InterruptedException {
@@ -83,6 +83,6 @@ class KustomizeTest {
                 .start();
         String yaml = new String(kubectl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(kubectl.waitFor()).isZero();
-        return Manifest.all(yaml);
+        return Manifest.parseAll(yaml);
     }
 }

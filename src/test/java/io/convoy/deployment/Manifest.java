@@ -10,9 +10,9 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** One Kubernetes object, as a tree of maps and lists. */
 record Manifest(Map<String, Object> tree) {
 
-    static List<Manifest> all(String yaml) {
-        Load load = new Load(LoadSettings.builder().build());
-        return StreamSupport.stream(load.loadAllFromString(yaml).spliterator(), false)
+    static List<Manifest> parseAll(String yaml) {
+        Load loader = new Load(LoadSettings.builder().build());
+        return StreamSupport.stream(loader.loadAllFromString(yaml).spliterator(), false)
                 .filter(document -> document != null)
                 .map(Manifest::of)
                 .toList();
@@ -24,46 +24,46 @@ record Manifest(Map<String, Object> tree) {
     }
 
     String kind() {
-        return text("kind");
+        return textAt("kind");
     }
 
     String name() {
-        return text("metadata", "name");
+        return textAt("metadata", "name");
     }
 
-    String text(Object... path) {
-        return String.valueOf(at(path));
+    String textAt(Object... path) {
+        return String.valueOf(valueAt(path));
     }
 
     /**
      * Returns the value at the path, in which a string is a map key and an integer is a list index. The test fails if
      * there is none.
      */
-    Object at(Object... path) {
-        Object found = tree;
-        for (Object step : path) {
-            found = step instanceof Integer index ? ((List<?>) found).get(index) : ((Map<?, ?>) found).get(step);
-            if (found == null) {
+    Object valueAt(Object... path) {
+        Object value = tree;
+        for (Object segment : path) {
+            value = segment instanceof Integer index ? ((List<?>) value).get(index) : ((Map<?, ?>) value).get(segment);
+            if (value == null) {
                 throw new AssertionError(kind() + " has no " + List.of(path));
             }
         }
-        return found;
+        return value;
     }
 
     /** Returns every value of the key, at any depth. */
-    Stream<Object> everywhere(String key) {
-        return everywhere(tree, key);
+    Stream<Object> findAllValues(String key) {
+        return findAllValues(tree, key);
     }
 
-    private static Stream<Object> everywhere(Object tree, String key) {
+    private static Stream<Object> findAllValues(Object tree, String key) {
         if (tree instanceof List<?> list) {
-            return list.stream().flatMap(element -> everywhere(element, key));
+            return list.stream().flatMap(element -> findAllValues(element, key));
         }
         if (tree instanceof Map<?, ?> map) {
             return map.entrySet().stream()
                     .flatMap(entry -> entry.getKey().equals(key)
-                            ? Stream.concat(Stream.of(entry.getValue()), everywhere(entry.getValue(), key))
-                            : everywhere(entry.getValue(), key));
+                            ? Stream.concat(Stream.of(entry.getValue()), findAllValues(entry.getValue(), key))
+                            : findAllValues(entry.getValue(), key));
         }
         return Stream.empty();
     }

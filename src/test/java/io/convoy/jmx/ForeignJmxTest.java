@@ -169,7 +169,7 @@ class ForeignJmxTest {
 
     @Test
     void aRegistryThatLiesDoesNoHarmEither() throws IOException {
-        server.offer(new Trap());
+        server.bindInRegistry(new Trap());
 
         assertThatThrownBy(() -> ask(beans -> beans.getMBeanCount())).isInstanceOf(IOException.class);
         assertThat(HARM).hasValue(0);

@@ -38,45 +38,45 @@ public final class JmxServer implements AutoCloseable {
     private final RMIConnectorServer connector;
 
     /** The management interface of the server's MBean. */
-    public interface Answer {
+    public interface ValueBean {
         Object getValue();
 
         Object ask();
     }
 
-    private record Answering(Supplier<Object> answer) implements Answer {
+    private record SuppliedValueBean(Supplier<Object> valueSupplier) implements ValueBean {
         @Override
         public Object getValue() {
-            return answer.get();
+            return valueSupplier.get();
         }
 
         @Override
         public Object ask() {
-            return answer.get();
+            return valueSupplier.get();
         }
     }
 
-    public JmxServer(ObjectName bean, Supplier<Object> answer) throws IOException, JMException {
-        this(bean, answer, LOOPBACK, LOOPBACK);
+    public JmxServer(ObjectName bean, Supplier<Object> valueSupplier) throws IOException, JMException {
+        this(bean, valueSupplier, LOOPBACK, LOOPBACK);
     }
 
     /** Starts a server that uses TLS. As in the JDK's own agent, the RMI registry may be encrypted or not. */
-    public static JmxServer encrypted(ObjectName bean, SSLContext context, boolean withRegistry)
+    public static JmxServer encrypted(ObjectName bean, SSLContext context, boolean encryptsRegistry)
             throws IOException, JMException {
-        RMIServerSocketFactory encrypted =
+        RMIServerSocketFactory tlsSockets =
                 port -> context.getServerSocketFactory().createServerSocket(port, 0, InetAddress.getLoopbackAddress());
-        return new JmxServer(bean, () -> "", withRegistry ? encrypted : LOOPBACK, encrypted);
+        return new JmxServer(bean, () -> "", encryptsRegistry ? tlsSockets : LOOPBACK, tlsSockets);
     }
 
     @SuppressWarnings("BanJNDI")
     private JmxServer(
-            ObjectName bean, Supplier<Object> answer, RMIServerSocketFactory ofRegistry, RMIServerSocketFactory own)
+            ObjectName bean, Supplier<Object> valueSupplier, RMIServerSocketFactory registrySockets, RMIServerSocketFactory connectorSockets)
             throws IOException, JMException {
         port = freePort();
-        registry = LocateRegistry.createRegistry(port, null, ofRegistry);
+        registry = LocateRegistry.createRegistry(port, null, registrySockets);
         MBeanServer beans = MBeanServerFactory.newMBeanServer();
-        beans.registerMBean(new StandardMBean(new Answering(answer), Answer.class), bean);
-        RMIJRMPServerImpl server = new RMIJRMPServerImpl(0, null, own, Map.of());
+        beans.registerMBean(new StandardMBean(new SuppliedValueBean(valueSupplier), ValueBean.class), bean);
+        RMIJRMPServerImpl server = new RMIJRMPServerImpl(0, null, connectorSockets, Map.of());
         connector = new RMIConnectorServer(new JMXServiceURL("rmi", HOST, port), Map.of(), server, beans);
         connector.start();
         registry.rebind("jmxrmi", server.toStub());
@@ -88,8 +88,8 @@ public final class JmxServer implements AutoCloseable {
 
     /** Replaces the connector in the RMI registry with any object, to imitate a registry that cannot be trusted. */
     @SuppressWarnings("BanJNDI")
-    void offer(Remote something) throws IOException {
-        registry.rebind("jmxrmi", something);
+    void bindInRegistry(Remote remote) throws IOException {
+        registry.rebind("jmxrmi", remote);
     }
 
     private static int freePort() throws IOException {

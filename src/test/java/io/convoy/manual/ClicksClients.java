@@ -26,8 +26,8 @@ record ClicksClients(OperatorShell shell, int generation) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> CLIENTS = List.of("java", "librdkafka");
-    private static final String ACKNOWLEDGED = "producer_send_success";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final String ACKNOWLEDGED_EVENT = "producer_send_success";
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** Starts the clients, and returns when both producers have written a record. */
     static ClicksClients start(OperatorShell shell, List<String> brokers, int generation) {
@@ -39,22 +39,22 @@ record ClicksClients(OperatorShell shell, int generation) {
 
     void awaitMoreWrites() {
         for (String client : CLIENTS) {
-            long before = values(client, ACKNOWLEDGED).count();
+            long countBefore = readValues(client, ACKNOWLEDGED_EVENT).count();
             await("writes of " + client + "-" + generation)
-                    .atMost(PATIENCE)
-                    .until(() -> values(client, ACKNOWLEDGED).count() > before);
+                    .atMost(TIMEOUT)
+                    .until(() -> readValues(client, ACKNOWLEDGED_EVENT).count() > countBefore);
         }
     }
 
     /** Stops the clients once the group has consumed all that these and their predecessors have written so far. */
     void stopWhenConsumed(ClicksClients predecessors) {
-        Set<String> written = new HashSet<>(acknowledged());
-        written.addAll(predecessors.acknowledged());
-        await("the group to consume every acknowledged record").atMost(PATIENCE).until(() -> Stream.of(
+        Set<String> writtenValues = new HashSet<>(acknowledgedValues());
+        writtenValues.addAll(predecessors.acknowledgedValues());
+        await("the group to consume every acknowledged record").atMost(TIMEOUT).until(() -> Stream.of(
                         predecessors, this)
-                .flatMap(clients -> clients.values("librdkafka", "consumed"))
+                .flatMap(clients -> clients.readValues("librdkafka", "consumed"))
                 .collect(Collectors.toSet())
-                .containsAll(written));
+                .containsAll(writtenValues));
         stop();
     }
 
@@ -64,27 +64,27 @@ record ClicksClients(OperatorShell shell, int generation) {
         CLIENTS.forEach(client -> hosts.stop(client + "-" + generation));
     }
 
-    List<String> acknowledged() {
-        return CLIENTS.stream().flatMap(client -> values(client, ACKNOWLEDGED)).toList();
+    List<String> acknowledgedValues() {
+        return CLIENTS.stream().flatMap(client -> readValues(client, ACKNOWLEDGED_EVENT)).toList();
     }
 
-    List<JsonNode> errors() {
+    List<JsonNode> readErrors() {
         return CLIENTS.stream()
-                .flatMap(this::events)
+                .flatMap(this::readEvents)
                 .filter(event -> event.path("name").asText().endsWith("_error"))
                 // VerifiableProducer's shutdown hook can close the producer under a last send.
                 .filter(event -> !event.path("message").asText().matches("(?i).*producer (has been )?closed.*"))
                 .toList();
     }
 
-    private Stream<String> values(String client, String name) {
-        return events(client)
-                .filter(event -> event.path("name").asText().equals(name))
+    private Stream<String> readValues(String client, String eventName) {
+        return readEvents(client)
+                .filter(event -> event.path("name").asText().equals(eventName))
                 .map(event -> event.path("value").asText());
     }
 
     /** Returns the client's events, without a last line that the client is still writing. */
-    private Stream<JsonNode> events(String client) {
+    private Stream<JsonNode> readEvents(String client) {
         Path file = shell.root().resolve("clients").resolve(client + "-" + generation + ".out");
         try {
             String text = Files.exists(file) ? Files.readString(file) : "";

@@ -35,7 +35,7 @@ final class ClicksData {
     private static final int OLD_RECORDS = 5_000;
 
     /** The age of the old records, which exceeds Kafka's default retention of seven days. */
-    private static final Duration AGE = Duration.ofDays(30);
+    private static final Duration RECORD_AGE = Duration.ofDays(30);
 
     private ClicksData() {}
 
@@ -46,13 +46,13 @@ final class ClicksData {
     /**
      * Creates the users, ACLs, topics and records, and returns the values in the topic {@code audit} in their order.
      */
-    static List<String> create(List<String> brokers) throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(settings(brokers))) {
+    static List<String> populateCluster(List<String> brokers) throws ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(clientSettings(brokers))) {
             await().atMost(Duration.ofMinutes(3))
                     .ignoreExceptions()
                     .until(() -> admin.describeCluster().nodes().get().size() == brokers.size());
             admin.alterUserScramCredentials(Stream.of("convoy", "web", "guest")
-                            .map(ClicksData::user)
+                            .map(ClicksData::scramUser)
                             .toList())
                     .all()
                     .get();
@@ -72,7 +72,7 @@ final class ClicksData {
 
     /** Creates a topic, which succeeds only if the controller can write to ZooKeeper. */
     static void createTopic(List<String> brokers, String name) throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(settings(brokers))) {
+        try (Admin admin = Admin.create(clientSettings(brokers))) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 2))).all().get();
         }
     }
@@ -81,20 +81,20 @@ final class ClicksData {
         List<String> values = IntStream.range(0, OLD_RECORDS)
                 .mapToObj(number -> "old-" + number)
                 .toList();
-        long timestamp = Instant.now().minus(AGE).toEpochMilli();
+        long timestamp = Instant.now().minus(RECORD_AGE).toEpochMilli();
         try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(settings(brokers), new StringSerializer(), new StringSerializer())) {
-            List<Future<RecordMetadata>> sent = values.stream()
+                new KafkaProducer<>(clientSettings(brokers), new StringSerializer(), new StringSerializer())) {
+            List<Future<RecordMetadata>> pendingSends = values.stream()
                     .map(value -> producer.send(new ProducerRecord<>("audit", 0, timestamp, value, value)))
                     .toList();
-            for (Future<RecordMetadata> acknowledgement : sent) {
+            for (Future<RecordMetadata> acknowledgement : pendingSends) {
                 acknowledgement.get();
             }
         }
         return values;
     }
 
-    private static UserScramCredentialAlteration user(String name) {
+    private static UserScramCredentialAlteration scramUser(String name) {
         return new UserScramCredentialUpsertion(
                 name, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), name + "-secret");
     }
@@ -105,7 +105,7 @@ final class ClicksData {
                 new AccessControlEntry("User:web", "*", operation, AclPermissionType.ALLOW));
     }
 
-    private static Map<String, Object> settings(List<String> brokers) {
+    private static Map<String, Object> clientSettings(List<String> brokers) {
         return Map.of(
                 "bootstrap.servers",
                 bootstrapServers(brokers),

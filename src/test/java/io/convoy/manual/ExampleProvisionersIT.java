@@ -49,7 +49,7 @@ class ExampleProvisionersIT {
     void passesTheLifecycleCheckAndInstallsFilesAsTheyAre(String backend) throws IOException {
         requireToolsOf(backend);
         saveOrder(newNode());
-        shell.save("secret.txt", SECRET);
+        shell.saveFile("secret.txt", SECRET);
         shell.run("""
                 export CONVOY_PROVISION_PROVISIONERS_EXAMPLE_COMMAND=$PWD/provisioners/wrapper.py,%s
                 export CONVOY_PROVISION_PROVISIONERS_EXAMPLE_ENVIRONMENT=PATH,HOME,STORE_PASSWORD
@@ -119,7 +119,7 @@ class ExampleProvisionersIT {
 
     @Test
     void aSlowJobRunsOnceAndOutlivesItsCaller() throws IOException {
-        shell.save("provisioners/slow/run", """
+        shell.saveFile("provisioners/slow/run", """
                 #!/bin/sh
                 echo "$1" >> calls
                 timeout 300 sh -c 'until [ -f go-on ]; do sleep 0.1; done'
@@ -130,7 +130,7 @@ class ExampleProvisionersIT {
         assertThat(call("slow", "stop").path("state").asText()).isEqualTo("underway");
         assertThat(call("slow", "stop").path("state").asText()).isEqualTo("underway");
         assertThat(call("slow", "look").path("state").asText()).isEqualTo("underway");
-        shell.save("go-on", "");
+        shell.saveFile("go-on", "");
 
         assertThat(stateAfter("slow", "stop")).isEqualTo("stopped");
         assertThat(shell.directory().resolve("calls")).hasContent("stop");
@@ -138,7 +138,7 @@ class ExampleProvisionersIT {
 
     @Test
     void secretFilesAreReadOnlyBelowTheConfiguredDirectory() throws IOException {
-        shell.save("secrets/store", "from-file\n");
+        shell.saveFile("secrets/store", "from-file\n");
         String reference = "file:" + shell.directory().resolve("secrets/store");
         ObjectNode order = newNode();
         order.putArray("secrets").add(reference);
@@ -206,7 +206,7 @@ class ExampleProvisionersIT {
     }
 
     private void saveOrder(ObjectNode order) {
-        shell.save("order.json", order.toString());
+        shell.saveFile("order.json", order.toString());
     }
 
     private Path host() {

@@ -9,19 +9,19 @@ final class ExampleTools {
     private ExampleTools() {}
 
     static void requireSsh(OperatorShell shell) {
-        shell.require("command -v jq && command -v curl && command -v python3", "jq, curl and Python 3");
-        shell.require(
+        shell.requireTool("command -v jq && command -v curl && command -v python3", "jq, curl and Python 3");
+        shell.requireTool(
                 "command -v ssh && test -x /usr/sbin/sshd", "Debian's packages openssh-client and openssh-server");
     }
 
     static void requireAnsible(OperatorShell shell) {
         requireSsh(shell);
-        shell.require("command -v ansible-playbook", "Debian's package ansible-core");
+        shell.requireTool("command -v ansible-playbook", "Debian's package ansible-core");
     }
 
     static void requireOpenTofu(OperatorShell shell) {
         requireSsh(shell);
-        shell.require("command -v tofu", "OpenTofu on the PATH, for example conda-forge's package opentofu");
+        shell.requireTool("command -v tofu", "OpenTofu on the PATH, for example conda-forge's package opentofu");
     }
 
     /**

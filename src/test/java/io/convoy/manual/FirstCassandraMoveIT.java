@@ -1,6 +1,6 @@
 package io.convoy.manual;
 
-import static io.convoy.manual.ShopClients.SHOP;
+import static io.convoy.manual.ShopClients.SHOP_SCRIPT;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,10 +31,10 @@ class FirstCassandraMoveIT {
         ShopClients.build(shell);
         List<String> acknowledged = new ArrayList<>(startOldCluster());
         ShopClients oldClients = ShopClients.start(shell, OLD_NODES.get(0), OLD_DATACENTER, "filtered");
-        shell.replace("10.2.", "127.72.");
-        shell.replace(
+        shell.replaceExampleValue("10.2.", "127.72.");
+        shell.replaceExampleValue(
                 "/var/lib/cassandra", host("${node.address}").resolve("data").toString());
-        Walkthrough page = shell.follow("docs/first-migration.md", "Before you start", "Cassandra");
+        Walkthrough page = shell.followPage("docs/first-migration.md", "Before you start", "Cassandra");
         RunObserver run = new RunObserver(shell, "orders");
         StrayClients strays = new StrayClients(shell, run, softly);
         strays.startReaderWithDefaultPolicy(OLD_NODES.get(0));
@@ -61,7 +61,7 @@ class FirstCassandraMoveIT {
         String pointOfNoReturn = run.awaitStep("-point-of-no-return");
         strays.assertLateJobStopsThePointOfNoReturn(OLD_NODES.get(0));
         softly.assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
-        shell.replace("290-point-of-no-return", pointOfNoReturn);
+        shell.replaceExampleValue("290-point-of-no-return", pointOfNoReturn);
         softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
 
         softly.assertThat(page.runThrough("convoy status"))
@@ -74,7 +74,7 @@ class FirstCassandraMoveIT {
         newClients.awaitMoreWrites();
         newClients.stop();
         for (ShopClients clients : List.of(oldClients, newClients)) {
-            softly.assertThat(clients.problems()).isEmpty();
+            softly.assertThat(clients.readProblems()).isEmpty();
             acknowledged.addAll(clients.acknowledgedIds());
         }
         assertOldNodesAreGone();
@@ -92,7 +92,7 @@ class FirstCassandraMoveIT {
     private List<String> startOldCluster() {
         shell.run("JAVA_HOME='" + System.getProperty("java.home") + "' \"$TEST_SCRIPTS/cassandra/start-old-cluster\" "
                 + String.join(" ", OLD_NODES));
-        List<String> ids = shell.run(SHOP + "create " + OLD_NODES.get(0) + " " + OLD_DATACENTER)
+        List<String> ids = shell.run(SHOP_SCRIPT + "create " + OLD_NODES.get(0) + " " + OLD_DATACENTER)
                 .lines()
                 .filter(line -> line.startsWith("old-"))
                 .toList();
@@ -132,14 +132,14 @@ class FirstCassandraMoveIT {
         List<String> rows = ids.stream().map(id -> id + "=item of " + id).toList();
         for (String node : NEW_NODES) {
             String target = node + " " + NEW_DATACENTER;
-            softly.assertThat(shell.run(SHOP + "dump " + target).lines()).containsExactlyInAnyOrderElementsOf(rows);
-            softly.assertThat(shell.run(SHOP + "tokens " + target)).isEqualToIgnoringNewLines("16");
+            softly.assertThat(shell.run(SHOP_SCRIPT + "dump " + target).lines()).containsExactlyInAnyOrderElementsOf(rows);
+            softly.assertThat(shell.run(SHOP_SCRIPT + "tokens " + target)).isEqualToIgnoringNewLines("16");
         }
     }
 
     private void assertLoginsAreAsBefore() {
         for (String node : NEW_NODES) {
-            String login = SHOP + "login " + node + " " + NEW_DATACENTER;
+            String login = SHOP_SCRIPT + "login " + node + " " + NEW_DATACENTER;
             softly.assertThat(shell.run(login, 1)).contains("requires authentication");
             softly.assertThat(shell.run(login + " billing")).contains("item of old-0");
         }

@@ -28,15 +28,15 @@ class FirstKafkaMoveIT {
 
     @Test
     void anOperatorMovesASecuredClusterOffASharedZooKeeperWithOnlyTheManual() throws Exception {
-        shell.require("/usr/bin/python3 -c 'import confluent_kafka'", "python3-confluent-kafka");
+        shell.requireTool("/usr/bin/python3 -c 'import confluent_kafka'", "python3-confluent-kafka");
         shell.run("\"$TEST_SCRIPTS/kafka/start-old-cluster\" " + OLD_ZOOKEEPER + " " + String.join(" ", OLD_BROKERS));
-        List<String> oldRecords = ClicksData.create(OLD_BROKERS);
+        List<String> oldRecords = ClicksData.populateCluster(OLD_BROKERS);
         ClicksClients oldClients = ClicksClients.start(shell, OLD_BROKERS, 1);
-        shell.replace("10.9.", "127.73.");
-        shell.replace("/srv", shell.root().resolve("hosts").toString());
-        Walkthrough page = shell.follow("docs/first-migration.md", "Before you start", "Kafka");
+        shell.replaceExampleValue("10.9.", "127.73.");
+        shell.replaceExampleValue("/srv", shell.root().resolve("hosts").toString());
+        Walkthrough page = shell.followPage("docs/first-migration.md", "Before you start", "Kafka");
 
-        try (OtherTenant tenant = OtherTenant.moveInto(OLD_ZOOKEEPER)) {
+        try (OtherTenant tenant = OtherTenant.createIn(OLD_ZOOKEEPER)) {
             planAndStart(page);
             startNewZooKeeperServers(page);
             startNewBrokers(page);
@@ -75,8 +75,8 @@ class FirstKafkaMoveIT {
         run.awaitExplanation("Start zookeeper 3.5.9");
         assertThat(page.runThrough("convoy today")).contains(NEW_ZOOKEEPERS).contains("12181", "zoo.cfg", "myid");
         for (String server : List.of("zookeeper-2", "zookeeper-3", "zookeeper-4")) {
-            hosts.install(server, server + "/zoo.cfg", "zoo.cfg");
-            hosts.install(server, server + "/myid", "zookeeper/myid");
+            hosts.installFile(server, server + "/zoo.cfg", "zoo.cfg");
+            hosts.installFile(server, server + "/myid", "zookeeper/myid");
             hosts.start(server);
         }
     }
@@ -85,8 +85,8 @@ class FirstKafkaMoveIT {
     private void startNewBrokers(Walkthrough page) {
         run.awaitExplanation("Start kafka 2.8.2");
         assertThat(page.runThrough("convoy explain")).contains(NEW_BROKERS).contains("19094", "server.properties");
-        hosts.install("clicks-eu-1", "clicks-eu-1/server.properties", "server.properties");
-        hosts.install("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
+        hosts.installFile("clicks-eu-1", "clicks-eu-1/server.properties", "server.properties");
+        hosts.installFile("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
         shell.run("sed -i '/^log.retention.hours=/d' \"$TEST_ROOT/hosts/clicks-eu-2/server.properties\"");
         hosts.start("clicks-eu-1");
         hosts.start("clicks-eu-2");
@@ -96,7 +96,7 @@ class FirstKafkaMoveIT {
                 .doesNotContain("clicks-eu-1");
         assertThat(shell.run("ls \"$TEST_ROOT\"/hosts/clicks-eu-?/kafka")).doesNotContain("audit-", "clicks-0");
         hosts.stop("clicks-eu-2");
-        hosts.install("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
+        hosts.installFile("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
         hosts.start("clicks-eu-2");
     }
 
@@ -114,7 +114,7 @@ class FirstKafkaMoveIT {
         String step = run.awaitStep("-point-of-no-return");
         assertThat(page.runThrough("convoy evidence")).contains("no critical difference", "Not checked on");
         assertThat(page.runThrough("convoy explain")).contains(step);
-        shell.replace("080-point-of-no-return", step);
+        shell.replaceExampleValue("080-point-of-no-return", step);
         page.runThrough("convoy answer");
     }
 
@@ -151,7 +151,7 @@ class FirstKafkaMoveIT {
 
     /** Installs the file that Convoy's instruction names. */
     private void installForkFile(String server, String instruction) {
-        hosts.install(
+        hosts.installFile(
                 server,
                 FORK_FILE
                         .matcher(instruction)
@@ -177,8 +177,8 @@ class FirstKafkaMoveIT {
     private void assertNothingIsLost(List<String> oldRecords, List<ClicksClients> clients) {
         List<String> acknowledged = new ArrayList<>();
         for (ClicksClients generation : clients) {
-            assertThat(generation.errors()).isEmpty();
-            acknowledged.addAll(generation.acknowledged());
+            assertThat(generation.readErrors()).isEmpty();
+            acknowledged.addAll(generation.acknowledgedValues());
         }
         assertThat(shell.run(dump("clicks", "web")).lines().sorted().toList())
                 .as("each acknowledged record, once")

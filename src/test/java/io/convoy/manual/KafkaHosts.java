@@ -12,24 +12,24 @@ record KafkaHosts(OperatorShell shell) {
      * @param sourcePath its path below {@code new-nodes}
      * @param hostPath its path on the host
      */
-    void install(String host, String written, String installed) {
-        shell.run("install -D -m 600 new-nodes/" + written + " \"$TEST_ROOT/hosts/" + host + "/" + installed + "\"");
+    void installFile(String host, String sourcePath, String hostPath) {
+        shell.run("install -D -m 600 new-nodes/" + sourcePath + " \"$TEST_ROOT/hosts/" + host + "/" + hostPath + "\"");
     }
 
     void start(String host) {
-        service("start", host);
+        runServiceScript("start", host);
     }
 
     /** Stops the host's process, and waits until it has exited. */
     void stop(String host) {
-        service("stop", host);
+        runServiceScript("stop", host);
     }
 
     void wipe(String host) {
-        service("wipe", host);
+        runServiceScript("wipe", host);
     }
 
-    private void service(String verb, String host) {
+    private void runServiceScript(String verb, String host) {
         shell.run("\"$TEST_SCRIPTS/kafka/service\" " + verb + " " + host);
     }
 }

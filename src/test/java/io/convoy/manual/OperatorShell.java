@@ -57,8 +57,8 @@ final class OperatorShell implements AfterEachCallback {
             Files.createDirectory(directory());
             Files.createDirectory(pidDirectory());
             Files.createFile(root.resolve("exports"));
-            replace("/opt/convoy", installConvoy().toString());
-            replace("127.0.0.1:8080", "127.0.0.1:" + port);
+            replaceExampleValue("/opt/convoy", installConvoy().toString());
+            replaceExampleValue("127.0.0.1:8080", "127.0.0.1:" + port);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -83,7 +83,7 @@ final class OperatorShell implements AfterEachCallback {
     }
 
     /** Replaces an example value of the manual, such as the start of an address, in all later commands and files of a page. */
-    void replace(String example, String actual) {
+    void replaceExampleValue(String example, String actual) {
         replacements.put(example, actual);
     }
 
@@ -96,7 +96,7 @@ final class OperatorShell implements AfterEachCallback {
     }
 
     /** Starts to follow sections of a page. The test fails if it ends before all their instructions were carried out. */
-    Walkthrough follow(String page, String... headings) {
+    Walkthrough followPage(String page, String... headings) {
         ManualPage manual = ManualPage.read(page);
         Walkthrough walkthrough = new Walkthrough(
                 this,
@@ -108,7 +108,7 @@ final class OperatorShell implements AfterEachCallback {
     }
 
     /** Fails the test with installation advice unless the probe command succeeds. */
-    void require(String probe, String whatToInstall) {
+    void requireTool(String probe, String whatToInstall) {
         assertThat(execute(probe).exitCode())
                 .as("This test needs %s (.ci/run installs it): '%s' failed", whatToInstall, probe)
                 .isZero();
@@ -136,12 +136,12 @@ final class OperatorShell implements AfterEachCallback {
             // The output goes to a file, because a background process would hold a pipe open.
             Path output = Files.createTempFile(root, "output-", ".txt");
             log("$ " + script);
-            Process process = start(script, output);
+            Process process = startScript(script, output);
             if (!process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                kill(process.toHandle());
-                throw new AssertionError("'" + script + "' did not end in " + COMMAND_TIMEOUT + ":\n" + read(output));
+                killProcessTree(process.toHandle());
+                throw new AssertionError("'" + script + "' did not end in " + COMMAND_TIMEOUT + ":\n" + readFile(output));
             }
-            Result result = new Result(process.exitValue(), read(output));
+            Result result = new Result(process.exitValue(), readFile(output));
             Files.delete(output);
             log("exit code " + result.exitCode() + "\n" + result.output());
             return result;
@@ -154,7 +154,7 @@ final class OperatorShell implements AfterEachCallback {
     }
 
     /** Writes a file; a relative path starts at the working directory. */
-    void save(String path, String content) {
+    void saveFile(String path, String content) {
         try {
             Path file = directory().resolve(path);
             Files.createDirectories(file.getParent());
@@ -185,7 +185,7 @@ final class OperatorShell implements AfterEachCallback {
         }
     }
 
-    private Process start(String script, Path output) throws IOException {
+    private Process startScript(String script, Path output) throws IOException {
         String prelude = """
                 source "$TEST_ROOT/exports"
                 trap 'export -p | grep -vE "^declare -x (PWD|OLDPWD|SHLVL)(=|$)" > "$TEST_ROOT/exports.$$"
@@ -243,7 +243,7 @@ final class OperatorShell implements AfterEachCallback {
         }
         try (Stream<Path> files = Files.list(pidDirectory())) {
             for (Path file : files.toList()) {
-                findProcess(file).forEach(OperatorShell::kill);
+                findProcess(file).forEach(OperatorShell::killProcessTree);
             }
         }
     }
@@ -253,11 +253,11 @@ final class OperatorShell implements AfterEachCallback {
      * only reused the id, and is ignored.
      */
     private static List<ProcessHandle> findProcess(Path pidFile) throws IOException {
-        if (!Files.exists(pidFile) || read(pidFile).isBlank()) {
+        if (!Files.exists(pidFile) || readFile(pidFile).isBlank()) {
             return List.of();
         }
         Instant latestStart = Files.getLastModifiedTime(pidFile).toInstant().plusSeconds(5);
-        return ProcessHandle.of(Long.parseLong(read(pidFile).strip()))
+        return ProcessHandle.of(Long.parseLong(readFile(pidFile).strip()))
                 .filter(process -> process.info()
                         .startInstant()
                         .map(start -> start.isBefore(latestStart))
@@ -266,7 +266,7 @@ final class OperatorShell implements AfterEachCallback {
                 .toList();
     }
 
-    private static void kill(ProcessHandle process) {
+    private static void killProcessTree(ProcessHandle process) {
         List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
@@ -277,7 +277,7 @@ final class OperatorShell implements AfterEachCallback {
         Files.writeString(transcript, line, StandardOpenOption.APPEND);
     }
 
-    private static String read(Path file) throws IOException {
+    private static String readFile(Path file) throws IOException {
         return new String(Files.readAllBytes(file), UTF_8);
     }
 

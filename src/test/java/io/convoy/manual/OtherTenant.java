@@ -22,14 +22,14 @@ final class OtherTenant implements AutoCloseable {
     private static final String ROOT = "/scheduler";
 
     private final ZooKeeper client;
-    private final Map<String, Stat> before;
+    private final Map<String, Stat> initialVersions;
 
     private OtherTenant(ZooKeeper client) throws KeeperException, InterruptedException {
         this.client = client;
-        this.before = readVersions();
+        this.initialVersions = readVersions();
     }
 
-    static OtherTenant moveInto(String address) throws IOException, KeeperException, InterruptedException {
+    static OtherTenant createIn(String address) throws IOException, KeeperException, InterruptedException {
         ZooKeeper client = connect(address);
         for (String path : List.of(ROOT, ROOT + "/jobs", ROOT + "/jobs/nightly")) {
             client.create(path, path.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -43,7 +43,7 @@ final class OtherTenant implements AutoCloseable {
      * Stat}.
      */
     void assertUntouched() throws KeeperException, InterruptedException {
-        assertThat(readVersions()).hasSize(4).isEqualTo(before);
+        assertThat(readVersions()).hasSize(4).isEqualTo(initialVersions);
     }
 
     /** Asserts that a new ZooKeeper server holds the Kafka cluster's znodes and no others. */

@@ -13,15 +13,15 @@ class ProvisioningPageIT {
 
     @Test
     void theSampleProgramPassesTheCheckAndABrokenOneDoesNot() {
-        shell.follow("docs/first-migration.md", "Before you start").runToEnd();
-        Walkthrough page = shell.follow("docs/provisioning.md", "With a program");
+        shell.followPage("docs/first-migration.md", "Before you start").runToEnd();
+        Walkthrough page = shell.followPage("docs/provisioning.md", "With a program");
 
         assertThat(page.runThrough("convoy provisioner check pretend")).contains("Provisioner pretend passed");
         assertThat(page.runThrough("convoy provisioner check pretend --lifecycle"))
                 .contains("retire can be repeated", "Provisioner pretend passed");
         assertThat(page.remainingLabels()).isEmpty();
 
-        shell.save("pretend.sh", "echo 'Quota CPUS exceeded' >&2; exit 1\n");
+        shell.saveFile("pretend.sh", "echo 'Quota CPUS exceeded' >&2; exit 1\n");
         assertThat(shell.run("convoy provisioner check pretend", 1)).contains("FAILED", "Quota CPUS exceeded");
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.StreamSupport;
 final class RunObserver {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Set<String> STANDING = Set.of("SUCCEEDED", "ROLLED_BACK", "NEEDS_ATTENTION", "PAUSED");
+    private static final Set<String> STOPPED_STATES = Set.of("SUCCEEDED", "ROLLED_BACK", "NEEDS_ATTENTION", "PAUSED");
 
     private final String apiUrl;
     private final String cluster;
@@ -31,11 +31,11 @@ final class RunObserver {
      * Waits until the step whose id has this suffix is in progress, and returns its id. The test fails at once if the
      * run stops first.
      */
-    String awaitStep(String ending) {
-        return await("the step " + ending)
+    String awaitStep(String idSuffix) {
+        return await("the step " + idSuffix)
                 .atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> findStepUnderWay(ending), Optional::isPresent)
+                .until(() -> findStepUnderWay(idSuffix), Optional::isPresent)
                 .orElseThrow();
     }
 
@@ -47,22 +47,22 @@ final class RunObserver {
         return await("an explanation with '" + text + "'")
                 .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofMillis(500))
-                .until(this::explain, explanation -> explanation.contains(text));
+                .until(this::readExplanation, explanation -> explanation.contains(text));
     }
 
     /**
      * Waits until the step whose id has this suffix is in progress or done. A short step may never be seen in progress.
      */
-    void awaitBegun(String ending) {
-        await("the start of the step " + ending)
+    void awaitBegun(String idSuffix) {
+        await("the start of the step " + idSuffix)
                 .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {
-                    String id = get("/runs?limit=1&cluster=" + cluster)
+                    String id = getJson("/runs?limit=1&cluster=" + cluster)
                             .at("/items/0/id")
                             .asText();
-                    return StreamSupport.stream(get("/runs/" + id).path("steps").spliterator(), false)
-                            .anyMatch(step -> step.path("id").asText().endsWith(ending)
+                    return StreamSupport.stream(getJson("/runs/" + id).path("steps").spliterator(), false)
+                            .anyMatch(step -> step.path("id").asText().endsWith(idSuffix)
                                     && !step.path("status").asText().equals("PENDING"));
                 });
     }
@@ -72,47 +72,47 @@ final class RunObserver {
                 .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofMillis(200))
                 .until(
-                        () -> get("/runs?limit=1&cluster=" + cluster)
+                        () -> getJson("/runs?limit=1&cluster=" + cluster)
                                 .at("/items/0/state")
                                 .asText(),
                         state::equals);
     }
 
     JsonNode readEvidence() throws IOException {
-        return get("/clusters/" + cluster + "/evidence");
+        return getJson("/clusters/" + cluster + "/evidence");
     }
 
-    private String explain() throws IOException {
-        JsonNode explanation = get("/clusters/" + cluster + "/explain");
+    private String readExplanation() throws IOException {
+        JsonNode explanation = getJson("/clusters/" + cluster + "/explain");
         String text = explanation.path("reason").asText() + " " + explanation.path("instructions");
         String state =
-                get("/runs?limit=1&cluster=" + cluster).at("/items/0/state").asText();
-        if (STANDING.contains(state)) {
+                getJson("/runs?limit=1&cluster=" + cluster).at("/items/0/state").asText();
+        if (STOPPED_STATES.contains(state)) {
             throw new IllegalStateException("The run is " + state + ": " + text);
         }
         return text;
     }
 
-    private Optional<String> findStepUnderWay(String ending) throws IOException {
-        JsonNode newest = get("/runs?limit=1&cluster=" + cluster).path("items").path(0);
-        if (newest.isMissingNode()) {
+    private Optional<String> findStepUnderWay(String idSuffix) throws IOException {
+        JsonNode latestRun = getJson("/runs?limit=1&cluster=" + cluster).path("items").path(0);
+        if (latestRun.isMissingNode()) {
             return Optional.empty();
         }
-        JsonNode run = get("/runs/" + newest.path("id").asText());
-        if (STANDING.contains(run.path("state").asText())) {
-            throw new IllegalStateException("The run is " + run.path("state").asText() + " before the step " + ending
+        JsonNode run = getJson("/runs/" + latestRun.path("id").asText());
+        if (STOPPED_STATES.contains(run.path("state").asText())) {
+            throw new IllegalStateException("The run is " + run.path("state").asText() + " before the step " + idSuffix
                     + ": " + run.path("reason").asText());
         }
         for (JsonNode step : run.path("steps")) {
             String id = step.path("id").asText();
-            if (id.endsWith(ending) && step.path("status").asText().equals("UNDER_WAY")) {
+            if (id.endsWith(idSuffix) && step.path("status").asText().equals("UNDER_WAY")) {
                 return Optional.of(id);
             }
         }
         return Optional.empty();
     }
 
-    private JsonNode get(String path) throws IOException {
+    private JsonNode getJson(String path) throws IOException {
         URLConnection request = URI.create(apiUrl + path).toURL().openConnection();
         request.setRequestProperty("Accept", "application/json");
         try (InputStream body = request.getInputStream()) {

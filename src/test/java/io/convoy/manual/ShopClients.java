@@ -13,10 +13,10 @@ import java.util.List;
 final class ShopClients {
 
     /** The command of the Python client. It needs Debian's Python, which has the Cassandra driver. */
-    static final String SHOP = "\"$TEST_SCRIPTS/cassandra/shop.py\" ";
+    static final String SHOP_SCRIPT = "\"$TEST_SCRIPTS/cassandra/shop.py\" ";
 
     private static final List<String> DRIVERS = List.of("gocql", "python");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final OperatorShell shell;
     private final String datacenter;
@@ -27,8 +27,8 @@ final class ShopClients {
     }
 
     static void build(OperatorShell shell) {
-        shell.require("/usr/bin/python3 -c 'import cassandra.cluster'", "Debian's package python3-cassandra");
-        shell.require("go version", "Go 1.19 or later");
+        shell.requireTool("/usr/bin/python3 -c 'import cassandra.cluster'", "Debian's package python3-cassandra");
+        shell.requireTool("go version", "Go 1.19 or later");
         shell.run(
                 "cd \"$TEST_SCRIPTS/cassandra/gocql\" && CGO_ENABLED=0 go build -buildvcs=false -o \"$TEST_ROOT/gocql\"");
     }
@@ -40,14 +40,14 @@ final class ShopClients {
      */
     static ShopClients start(OperatorShell shell, String contactPoint, String datacenter, String gocqlPolicy) {
         ShopClients clients = new ShopClients(shell, datacenter);
-        clients.launch("gocql", "\"$TEST_ROOT/gocql\" " + gocqlPolicy + " " + contactPoint);
-        clients.launch("python", SHOP + "write " + contactPoint);
+        clients.launchClient("gocql", "\"$TEST_ROOT/gocql\" " + gocqlPolicy + " " + contactPoint);
+        clients.launchClient("python", SHOP_SCRIPT + "write " + contactPoint);
         clients.awaitMoreWrites();
         return clients;
     }
 
-    private void launch(String driver, String command) {
-        shell.save(file(driver, "ledger").toString(), "");
+    private void launchClient(String driver, String command) {
+        shell.saveFile(file(driver, "ledger").toString(), "");
         shell.run("%s %s '%s' > '%s' 2>&1 & echo $! > '%s'"
                 .formatted(command, datacenter, file(driver, "ledger"), file(driver, "log"), pidFile(driver)));
     }
@@ -56,8 +56,8 @@ final class ShopClients {
     void awaitMoreWrites() {
         for (String driver : DRIVERS) {
             Path ledger = file(driver, "ledger");
-            long before = ledger.toFile().length();
-            await("a write in " + ledger).atMost(PATIENCE).until(() -> Files.size(ledger) > before);
+            long sizeBefore = ledger.toFile().length();
+            await("a write in " + ledger).atMost(TIMEOUT).until(() -> Files.size(ledger) > sizeBefore);
         }
     }
 
@@ -73,21 +73,21 @@ final class ShopClients {
                 .orElseThrow(() -> new AssertionError("The client ended early; see " + log));
         client.destroy();
         // A process that has ended has no command, even if no parent has collected it yet.
-        await().atMost(PATIENCE).until(() -> client.info().command().isEmpty());
+        await().atMost(TIMEOUT).until(() -> client.info().command().isEmpty());
     }
 
     List<String> acknowledgedIds() throws IOException {
-        return linesOf("ledger");
+        return readLines("ledger");
     }
 
     /** Returns the requests that failed and the reads that missed a row. */
-    List<String> problems() throws IOException {
-        return linesOf("log").stream()
+    List<String> readProblems() throws IOException {
+        return readLines("log").stream()
                 .filter(line -> line.contains("FAILED") || line.contains("MISSING"))
                 .toList();
     }
 
-    private List<String> linesOf(String extension) throws IOException {
+    private List<String> readLines(String extension) throws IOException {
         List<String> lines = new ArrayList<>();
         for (String driver : DRIVERS) {
             lines.addAll(Files.readAllLines(file(driver, extension)));

@@ -14,14 +14,14 @@ import org.assertj.core.api.SoftAssertions;
 final class StrayClients {
 
     private final OperatorShell shell;
-    private final RunObserver run;
+    private final RunObserver runObserver;
     private final SoftAssertions softly;
     private final Path readerPid;
     private final Path readerLog;
 
-    StrayClients(OperatorShell shell, RunObserver run, SoftAssertions softly) {
+    StrayClients(OperatorShell shell, RunObserver runObserver, SoftAssertions softly) {
         this.shell = shell;
-        this.run = run;
+        this.runObserver = runObserver;
         this.softly = softly;
         this.readerPid = shell.pidDirectory().resolve("gocql-default");
         this.readerLog = shell.root().resolve("gocql-default.log");
@@ -38,10 +38,10 @@ final class StrayClients {
     }
 
     void assertReaderStopsTheRunBeforeItMissesARow() throws IOException {
-        String step = run.awaitStep("-check-empty-europe-west3");
-        softly.assertThat(run.awaitExplanation("client:shop/gocql")).contains("HostFilter");
+        String step = runObserver.awaitStep("-check-empty-europe-west3");
+        softly.assertThat(runObserver.awaitExplanation("client:shop/gocql")).contains("HostFilter");
         softly.assertThat(shell.run("convoy today")).contains("which has no data yet");
-        softly.assertThat(run.awaitStep("-check-empty-europe-west3")).isEqualTo(step);
+        softly.assertThat(runObserver.awaitStep("-check-empty-europe-west3")).isEqualTo(step);
         ShopClients.stop(readerPid, readerLog);
         softly.assertThat(readerLog).content().doesNotContain("MISSING");
         softly.assertThat(shell.run("cat changeplans/orders/orders.md"))
@@ -50,7 +50,7 @@ final class StrayClients {
 
     /** Runs a short job against a new node. It ends in time, because the rebuild and the comparison take far longer. */
     void runJobDuringTheRebuild(String newNode) {
-        run.awaitBegun("-freeze-schema");
+        runObserver.awaitBegun("-freeze-schema");
         runJob(newNode);
     }
 
@@ -68,26 +68,26 @@ final class StrayClients {
                 .as("gocql's idle pool")
                 .contains("client shop/gocql");
         shell.run("convoy pause orders");
-        run.awaitState("PAUSED");
+        runObserver.awaitState("PAUSED");
         runJob(oldNode);
         shell.run("convoy resume orders");
-        run.awaitState("WAITING");
+        runObserver.awaitState("WAITING");
 
-        String explanation = run.awaitExplanation("shop.carts (1)");
+        String explanation = runObserver.awaitExplanation("shop.carts (1)");
         Matcher name = Pattern.compile("client:requests@us-east/[^Z]+Z").matcher(explanation);
         if (!name.find()) {
             throw new AssertionError("No name to waive in: " + explanation);
         }
         shell.run("convoy waive orders " + name.group() + " --reason 'the job has moved'");
-        run.awaitExplanation("point of no return");
+        runObserver.awaitExplanation("point of no return");
     }
 
     private void runJob(String node) {
-        shell.run(ShopClients.SHOP + "job " + node + " unused");
+        shell.run(ShopClients.SHOP_SCRIPT + "job " + node + " unused");
     }
 
     private String findRows(String title) throws IOException {
-        return run.readEvidence().findParents("columns").stream()
+        return runObserver.readEvidence().findParents("columns").stream()
                 .filter(measurement -> measurement.path("title").asText().startsWith(title))
                 .map(measurement -> measurement.path("rows").toString())
                 .collect(Collectors.joining());

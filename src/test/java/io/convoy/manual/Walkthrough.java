@@ -52,7 +52,7 @@ final class Walkthrough {
     private String runNext(int exitCode) {
         Instruction next = remaining.remove();
         if (next instanceof SaveFile file) {
-            shell.save(shell.localize(file.path()), shell.localize(file.content()));
+            shell.saveFile(shell.localize(file.path()), shell.localize(file.content()));
             return "";
         }
         return shell.run(shell.localize(((Command) next).script()), exitCode);

@@ -42,7 +42,7 @@ class WalkthroughTest {
 
     @Test
     void savesFilesAndKeepsExportedVariablesWithinOneSection() {
-        shell.replace("10.2.", "127.72.");
+        shell.replaceExampleValue("10.2.", "127.72.");
         Walkthrough page = follow("First");
 
         assertThat(page.runThrough("echo")).isEqualTo("hello address: 127.72.0.1\n");

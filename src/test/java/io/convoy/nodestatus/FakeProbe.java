@@ -24,15 +24,15 @@ import java.util.concurrent.CountDownLatch;
 @ApplicationScoped
 public class FakeProbe implements StatusProbe {
 
-    private final Map<ClusterName, ObservedNode> busy = new ConcurrentHashMap<>();
-    private final Map<ClusterName, CountDownLatch> silent = new ConcurrentHashMap<>();
-    private final Set<ClusterName> unreachable = ConcurrentHashMap.newKeySet();
+    private final Map<ClusterName, ObservedNode> rebuildingNodes = new ConcurrentHashMap<>();
+    private final Map<ClusterName, CountDownLatch> blockedClusters = new ConcurrentHashMap<>();
+    private final Set<ClusterName> unreachableClusters = ConcurrentHashMap.newKeySet();
 
     /** Reports from now on that the first node of {@code dc_new} is rebuilding. */
-    public void rebuilds(ClusterName cluster, double progress) {
+    public void startRebuild(ClusterName cluster, double progress) {
         ObservedNode.Operation rebuild =
                 new ObservedNode.Operation("rebuild", OptionalDouble.of(progress), OptionalLong.of(90));
-        busy.put(
+        rebuildingNodes.put(
                 cluster,
                 new ObservedNode(
                         "10.0.1.1",
@@ -46,16 +46,16 @@ public class FakeProbe implements StatusProbe {
     }
 
     /** Makes probes of the cluster hang until they are unblocked. */
-    public void fallsSilent(ClusterName cluster) {
-        silent.put(cluster, new CountDownLatch(1));
+    public void blockProbes(ClusterName cluster) {
+        blockedClusters.put(cluster, new CountDownLatch(1));
     }
 
-    public void speaksAgain(ClusterName cluster) {
-        Optional.ofNullable(silent.remove(cluster)).ifPresent(CountDownLatch::countDown);
+    public void unblockProbes(ClusterName cluster) {
+        Optional.ofNullable(blockedClusters.remove(cluster)).ifPresent(CountDownLatch::countDown);
     }
 
-    public void refuses(ClusterName cluster) {
-        unreachable.add(cluster);
+    public void markUnreachable(ClusterName cluster) {
+        unreachableClusters.add(cluster);
     }
 
     @Override
@@ -69,8 +69,8 @@ public class FakeProbe implements StatusProbe {
 
     @Override
     public List<ObservedNode> observeNodes(Cluster cluster) {
-        awaitSpeech(cluster.name());
-        if (!isFake(cluster) || unreachable.contains(cluster.name())) {
+        awaitUnblocked(cluster.name());
+        if (!isFake(cluster) || unreachableClusters.contains(cluster.name())) {
             throw new IllegalStateException("connection refused");
         }
         List<ObservedNode> nodes = new ArrayList<>();
@@ -79,13 +79,13 @@ public class FakeProbe implements StatusProbe {
             nodes.add(new ObservedNode(
                     address, address, "dc_old", "rack" + number, NodeLifecycle.RUNNING, Optional.empty(), true, ""));
         }
-        Optional.ofNullable(busy.get(cluster.name())).ifPresent(nodes::add);
+        Optional.ofNullable(rebuildingNodes.get(cluster.name())).ifPresent(nodes::add);
         return nodes;
     }
 
-    private void awaitSpeech(ClusterName cluster) {
+    private void awaitUnblocked(ClusterName cluster) {
         try {
-            CountDownLatch latch = silent.get(cluster);
+            CountDownLatch latch = blockedClusters.get(cluster);
             if (latch != null) {
                 latch.await();
             }

@@ -14,7 +14,7 @@ class NodeListTest {
     private static final Instant FIRST = Instant.parse("2026-03-01T10:00:00Z");
     private static final Instant LATER = FIRST.plusSeconds(60);
 
-    private final Cluster cluster = TestClusters.moving("orders");
+    private final Cluster cluster = TestClusters.withTargetDatacenter("orders");
 
     @Test
     void nodesOfTheTargetArePlannedUntilTheClusterTellsOfThem() {

@@ -37,13 +37,13 @@ public final class NodeSwapPlanner implements Planner {
 
     @Override
     public ChangePlan createPlan(String fleet, Cluster cluster) {
-        Datacenter old = cluster.datacenters().get(0);
-        Datacenter fresh = cluster.target().orElseThrow().datacenters().get(0).datacenter();
+        Datacenter oldDatacenter = cluster.datacenters().get(0);
+        Datacenter newDatacenter = cluster.target().orElseThrow().datacenters().get(0).datacenter();
         Map<String, String> settings = new TreeMap<>(Provisioning.of(cluster).settings());
         settings.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
-        Step start = new ProvisionNodes(fresh.name(), SOFTWARE, cluster.version(), nodes(cluster, fresh), settings);
-        Step delete = new RetireNodes(
-                old.name(), SOFTWARE, cluster.version(), nodes(cluster, old), Optional.of(Map.of("http", PORT)));
+        Step provisionStep = new ProvisionNodes(newDatacenter.name(), SOFTWARE, cluster.version(), plannedNodes(cluster, newDatacenter), settings);
+        Step retireStep = new RetireNodes(
+                oldDatacenter.name(), SOFTWARE, cluster.version(), plannedNodes(cluster, oldDatacenter), Optional.of(Map.of("http", PORT)));
         return new ChangePlan(
                 fleet,
                 cluster.name(),
@@ -52,8 +52,8 @@ public final class NodeSwapPlanner implements Planner {
                 List.of(),
                 List.of(),
                 List.of(
-                        SamplePlans.step("010-start", start, Undo.none("Test.")),
-                        SamplePlans.step("020-delete", delete, Undo.none("Test."))));
+                        SamplePlans.step("010-start", provisionStep, Undo.none("Test.")),
+                        SamplePlans.step("020-delete", retireStep, Undo.none("Test."))));
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class NodeSwapPlanner implements Planner {
         return List.of();
     }
 
-    private static List<PlannedNode> nodes(Cluster cluster, Datacenter datacenter) {
+    private static List<PlannedNode> plannedNodes(Cluster cluster, Datacenter datacenter) {
         return datacenter.nodes(cluster.name()).stream().map(PlannedNode::of).toList();
     }
 }

@@ -156,7 +156,7 @@ class RetireNodesHandlerTest {
 
     private Outcome advance(NodeMembershipCheck membership) {
         Instant now = Instant.EPOCH;
-        return Retirement.of(new FakeProvisioner(), membership, run -> differences)
+        return RetireHandlerFactory.create(new FakeProvisioner(), membership, run -> differences)
                 .advance(
                         STEP,
                         new StepContext(

@@ -34,26 +34,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class Browser implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final ObjectMapper json = new ObjectMapper();
     private final HttpClient http = HttpClient.newHttpClient();
-    private final AtomicInteger calls = new AtomicInteger();
-    private final Map<Integer, CompletableFuture<JsonNode>> open = new ConcurrentHashMap<>();
-    private final List<String> complaints = new CopyOnWriteArrayList<>();
+    private final AtomicInteger commandIds = new AtomicInteger();
+    private final Map<Integer, CompletableFuture<JsonNode>> pendingCommands = new ConcurrentHashMap<>();
+    private final List<String> errors = new CopyOnWriteArrayList<>();
     private final Process process;
     private final WebSocket page;
 
-    private Browser(String program) throws IOException {
+    private Browser(String executable) throws IOException {
         // Chromium's helper processes still write to the profile after it has exited, so the directory must not be one
         // that is deleted after the test.
         Path profile = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "chromium");
         // Chromium does not start as root with its sandbox enabled.
-        String asRoot = System.getProperty("user.name").equals("root") ? "--no-sandbox" : "--no-first-run";
+        String sandboxOption = System.getProperty("user.name").equals("root") ? "--no-sandbox" : "--no-first-run";
         process = new ProcessBuilder(
-                        program,
+                        executable,
                         "--headless",
-                        asRoot,
+                        sandboxOption,
                         "--disable-dev-shm-usage",
                         "--disable-background-networking",
                         "--disable-component-update",
@@ -67,36 +67,36 @@ final class Browser implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(profile.resolve("chromium.log").toFile())
                 .start();
-        Path port = profile.resolve("DevToolsActivePort");
-        await().atMost(PATIENCE)
-                .until(() -> Files.exists(port) && Files.readAllLines(port).size() > 1);
-        URI pages = URI.create("http://127.0.0.1:" + Files.readAllLines(port).get(0) + "/json/list");
-        URI socket = await().atMost(PATIENCE)
-                .until(() -> page(pages), Optional::isPresent)
+        Path portFile = profile.resolve("DevToolsActivePort");
+        await().atMost(TIMEOUT)
+                .until(() -> Files.exists(portFile) && Files.readAllLines(portFile).size() > 1);
+        URI pageListUri = URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).get(0) + "/json/list");
+        URI socket = await().atMost(TIMEOUT)
+                .until(() -> findPageSocket(pageListUri), Optional::isPresent)
                 .orElseThrow();
-        page = http.newWebSocketBuilder().buildAsync(socket, new Answers()).join();
-        List.of("Page", "Runtime", "Log").forEach(domain -> call(domain + ".enable", Map.of()));
+        page = http.newWebSocketBuilder().buildAsync(socket, new DevToolsListener()).join();
+        List.of("Page", "Runtime", "Log").forEach(domain -> sendCommand(domain + ".enable", Map.of()));
     }
 
     /** Starts Chromium. If it is not installed, the test fails with installation advice. */
     static Browser start() throws IOException {
-        List<Path> path = Arrays.stream(System.getenv("PATH").split(":", -1))
+        List<Path> searchPath = Arrays.stream(System.getenv("PATH").split(":", -1))
                 .map(Path::of)
                 .toList();
-        Path program = Stream.of("chromium", "chromium-browser", "google-chrome")
-                .flatMap(name -> path.stream().map(directory -> directory.resolve(name)))
+        Path executable = Stream.of("chromium", "chromium-browser", "google-chrome")
+                .flatMap(name -> searchPath.stream().map(directory -> directory.resolve(name)))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(
                         () -> new AssertionError(
                                 "This machine has no Chromium: install it (Debian's package is chromium) or leave this test out"));
-        return new Browser(program.toString());
+        return new Browser(executable.toString());
     }
 
-    private Optional<URI> page(URI list) throws IOException, InterruptedException {
-        HttpResponse<String> answer =
-                http.send(HttpRequest.newBuilder(list).build(), HttpResponse.BodyHandlers.ofString());
-        for (JsonNode target : json.readTree(answer.body())) {
+    private Optional<URI> findPageSocket(URI pageListUri) throws IOException, InterruptedException {
+        HttpResponse<String> response =
+                http.send(HttpRequest.newBuilder(pageListUri).build(), HttpResponse.BodyHandlers.ofString());
+        for (JsonNode target : json.readTree(response.body())) {
             if (target.path("type").asText().equals("page")) {
                 return Optional.of(
                         URI.create(target.path("webSocketDebuggerUrl").asText()));
@@ -105,59 +105,59 @@ final class Browser implements AutoCloseable {
         return Optional.empty();
     }
 
-    JsonNode call(String method, Map<String, ?> parameters) {
-        int id = calls.incrementAndGet();
-        CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-        open.put(id, answer);
+    JsonNode sendCommand(String method, Map<String, ?> parameters) {
+        int id = commandIds.incrementAndGet();
+        CompletableFuture<JsonNode> response = new CompletableFuture<>();
+        pendingCommands.put(id, response);
         try {
             page.sendText(json.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true)
                     .join();
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("A map can be written as JSON", e);
         }
-        return answer.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return response.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    void open(String address) {
-        call("Page.navigate", Map.of("url", address));
-        await().atMost(PATIENCE).until(() -> evaluate("document.readyState + ' ' + location.href")
+    void openPage(String url) {
+        sendCommand("Page.navigate", Map.of("url", url));
+        await().atMost(TIMEOUT).until(() -> evaluate("document.readyState + ' ' + location.href")
                 .asText()
-                .equals("complete " + address));
+                .equals("complete " + url));
     }
 
     /** Makes requests to matching URLs fail from now on. The patterns replace any earlier ones. */
-    void block(String... patterns) {
-        call("Network.enable", Map.of());
-        call("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
+    void blockUrls(String... patterns) {
+        sendCommand("Network.enable", Map.of());
+        sendCommand("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
     }
 
     /** Waits until the current page contains the text, even if the browser navigates in the meantime. */
-    void awaitText(String words) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+    void awaitText(String expectedText) {
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
                         evaluate("document.readyState == 'complete' ? document.body.innerText : ''")
                                 .asText())
-                .contains(words));
+                .contains(expectedText));
     }
 
     /** Evaluates a script in the page and returns its value. A promise is awaited. */
     JsonNode evaluate(String script) {
-        return call("Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
+        return sendCommand("Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
                 .path("result")
                 .path("value");
     }
 
     /** The colour scheme that the user's operating system requests. */
-    enum Colours {
+    enum ColourScheme {
         LIGHT,
         DARK,
         FORCED
     }
 
-    void see(int width, int height, Colours colours) {
-        call(
+    void emulateDisplay(int width, int height, ColourScheme scheme) {
+        sendCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
-        call(
+        sendCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of(
                         "features",
@@ -166,14 +166,14 @@ final class Browser implements AutoCloseable {
                                         "name",
                                         "prefers-color-scheme",
                                         "value",
-                                        colours == Colours.DARK ? "dark" : "light"),
-                                Map.of("name", "forced-colors", "value", colours == Colours.FORCED ? "active" : "none"),
+                                        scheme == ColourScheme.DARK ? "dark" : "light"),
+                                Map.of("name", "forced-colors", "value", scheme == ColourScheme.FORCED ? "active" : "none"),
                                 // Without this, colours would be measured during the transition between two schemes.
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }
 
-    void picture(Path file) throws IOException {
-        String data = call("Page.captureScreenshot", Map.of("format", "png"))
+    void saveScreenshot(Path file) throws IOException {
+        String data = sendCommand("Page.captureScreenshot", Map.of("format", "png"))
                 .path("data")
                 .asText();
         Files.createDirectories(file.toAbsolutePath().getParent());
@@ -181,19 +181,19 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the script errors and the Content-Security-Policy violations so far. */
-    List<String> complaints() {
-        return List.copyOf(complaints);
+    List<String> errors() {
+        return List.copyOf(errors);
     }
 
     @Override
     public void close() {
         page.abort();
         process.destroy();
-        process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        process.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** Completes the pending command for each DevTools response, and records error events. */
-    private final class Answers implements WebSocket.Listener {
+    private final class DevToolsListener implements WebSocket.Listener {
 
         private final StringBuilder text = new StringBuilder();
 
@@ -201,23 +201,23 @@ final class Browser implements AutoCloseable {
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
             text.append(part);
             if (last) {
-                take(text.toString());
+                handleMessage(text.toString());
                 text.setLength(0);
             }
             socket.request(1);
             return null;
         }
 
-        private void take(String message) {
+        private void handleMessage(String message) {
             try {
-                JsonNode read = json.readTree(message);
-                CompletableFuture<JsonNode> waiting =
-                        open.remove(read.path("id").asInt());
-                if (waiting != null) {
-                    waiting.complete(read.path("result"));
-                } else if (read.path("method").asText().equals("Runtime.exceptionThrown")
-                        || read.at("/params/entry/level").asText().equals("error")) {
-                    complaints.add(read.path("params").toString());
+                JsonNode messageJson = json.readTree(message);
+                CompletableFuture<JsonNode> pendingCommand =
+                        pendingCommands.remove(messageJson.path("id").asInt());
+                if (pendingCommand != null) {
+                    pendingCommand.complete(messageJson.path("result"));
+                } else if (messageJson.path("method").asText().equals("Runtime.exceptionThrown")
+                        || messageJson.at("/params/entry/level").asText().equals("error")) {
+                    errors.add(messageJson.path("params").toString());
                 }
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException("Chromium speaks JSON", e);

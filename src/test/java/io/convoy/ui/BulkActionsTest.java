@@ -45,7 +45,7 @@ class BulkActionsTest {
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     private static void imported(String name, String strategy) {
@@ -132,7 +132,7 @@ class BulkActionsTest {
                 .post("/api/v1/clusters/" + views + "/skip")
                 .then()
                 .statusCode(204);
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + views + "]}]")
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + views + "]}]")
                 .then()
                 .statusCode(200);
 
@@ -166,7 +166,7 @@ class BulkActionsTest {
 
     @Test
     void clustersChangeTheirWaveUnlessTheyWouldWaitForEver() {
-        ProgramCalls.put("""
+        ProgramCalls.putProgram("""
                         waves:
                           - {name: first, clusters: [%1$s]}
                           - {name: second, after: [first], clusters: [%2$s]}
@@ -193,7 +193,7 @@ class BulkActionsTest {
 
     @Test
     void nobodyDoesMoreThanTheirRolesAllow() {
-        ProgramCalls.put(
+        ProgramCalls.putProgram(
                         "waves: [{name: mine, clusters: [" + orders + "]}, {name: theirs, clusters: [" + clicks + "]}]")
                 .then()
                 .statusCode(200);
@@ -221,7 +221,7 @@ class BulkActionsTest {
     }
 
     private static String session(String... roles) {
-        String token = TokensForTests.token("bulk", roles);
+        String token = TokensForTests.createToken("bulk", roles);
         return form().formParam("token", token)
                 .post("/sign-in")
                 .then()

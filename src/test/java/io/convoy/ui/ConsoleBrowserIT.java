@@ -24,7 +24,7 @@ class ConsoleBrowserIT {
             URI console = convoy.client().resolveUrl("/");
             RestAssured.port = console.getPort();
 
-            PageCheck.all(console, PicturedFleet.moving().pages());
+            PageCheck.checkPages(console, ScreenshotFleet.startMigrating().pages());
         } finally {
             RestAssured.reset();
         }

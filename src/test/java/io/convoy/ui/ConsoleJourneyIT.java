@@ -50,7 +50,7 @@ class ConsoleJourneyIT {
     @BeforeEach
     void startBrowser() throws IOException {
         browser = Browser.start();
-        browser.see(1280, 860, Browser.Colours.LIGHT);
+        browser.emulateDisplay(1280, 860, Browser.ColourScheme.LIGHT);
         keys = new Keyboard(browser);
     }
 
@@ -65,64 +65,64 @@ class ConsoleJourneyIT {
     }
 
     private void open(String path) {
-        browser.open(convoy.client().resolveUrl(path).toString());
+        browser.openPage(convoy.client().resolveUrl(path).toString());
     }
 
     @Test
     void aClusterIsImportedReviewedStartedPausedAnsweredProvenAndReplayed() throws IOException {
         fromFileToStartedWave("orders");
-        keys.press("Now", "Has the owner agreed");
+        keys.activateAndAwait("Now", "Has the owner agreed");
 
-        keys.control('k').type("pause orders").enter();
+        keys.pressControl('k').type("pause orders").pressEnter();
         browser.awaitText("The run stops at its next safe point; nothing is undone");
-        keys.tabTo("Why").type("the owner is away").press("Pause orders", "Resume orders");
-        keys.unfold("Resume orders")
+        keys.tabTo("Why").type("the owner is away").activateAndAwait("Pause orders", "Resume orders");
+        keys.expandSection("Resume orders")
                 .tabTo("Why")
                 .type("the owner is back")
-                .press("Resume orders", "What makes you sure");
-        keys.tabTo("What makes you sure").type("she has written").press("Yes, continue with orders", "Moved");
+                .activateAndAwait("Resume orders", "What makes you sure");
+        keys.tabTo("What makes you sure").type("she has written").activateAndAwait("Yes, continue with orders", "Moved");
 
-        keys.press("Replay", "After event 1 of").tabTo("Move through").key("End", 35, "", 0);
+        keys.activateAndAwait("Replay", "After event 1 of").tabTo("Move through").key("End", 35, "", 0);
         browser.awaitText("she has written");
-        keys.press("Evidence", "orders").press("orders", "Evidence of orders");
-        keys.press("Audit", "the owner is away");
-        assertThat(browser.complaints()).isEmpty();
+        keys.activateAndAwait("Evidence", "orders").activateAndAwait("orders", "Evidence of orders");
+        keys.activateAndAwait("Audit", "the owner is away");
+        assertThat(browser.errors()).isEmpty();
     }
 
     @Test
     void withoutJavaScriptOneIsImportedReviewedStartedAndRolledBack() throws IOException {
-        browser.call("Emulation.setScriptExecutionDisabled", Map.of("value", true));
+        browser.sendCommand("Emulation.setScriptExecutionDisabled", Map.of("value", true));
         fromFileToStartedWave("clicks");
         awaitState("clicks", "WAITING");
 
-        keys.press("clicks", "<script>alert(1)</script>").press("Follow its run", "Run of clicks");
-        keys.unfold("Roll back clicks").tabTo("Why").type("not tonight").press("Roll back clicks", "undoes its steps");
+        keys.activateAndAwait("clicks", "<script>alert(1)</script>").activateAndAwait("Follow its run", "Run of clicks");
+        keys.expandSection("Roll back clicks").tabTo("Why").type("not tonight").activateAndAwait("Roll back clicks", "undoes its steps");
 
         awaitState("clicks", "ROLLED_BACK");
-        keys.press("What is proven", "Evidence of clicks");
+        keys.activateAndAwait("What is proven", "Evidence of clicks");
     }
 
     private void fromFileToStartedWave(String cluster) throws IOException {
         open("/ui/settings");
-        keys.tabTo("File").choose(Files.writeString(PLACE.resolve(cluster + ".yaml"), INVENTORY.formatted(cluster)));
-        keys.press("Show what it would change", "Nothing was stored yet").press("Import it", "Imported");
-        keys.press("Program", "Change it").press("Change it", "The whole program");
+        keys.tabTo("File").chooseFile(Files.writeString(PLACE.resolve(cluster + ".yaml"), INVENTORY.formatted(cluster)));
+        keys.activateAndAwait("Show what it would change", "Nothing was stored yet").activateAndAwait("Import it", "Imported");
+        keys.activateAndAwait("Program", "Change it").activateAndAwait("Change it", "The whole program");
         keys.tabTo("The whole program")
-                .control('a')
+                .pressControl('a')
                 .type("waves: [{name: %1$s-wave, clusters: [%1$s]}]".formatted(cluster));
-        keys.press("Show what it would do", "What it would do").press("Save the program", "The program was changed");
-        keys.press("Now", "Make a plan").press("Make a plan", "With the chosen clusters");
+        keys.activateAndAwait("Show what it would do", "What it would do").activateAndAwait("Save the program", "The program was changed");
+        keys.activateAndAwait("Now", "Make a plan").activateAndAwait("Make a plan", "With the chosen clusters");
         keys.tabTo("Choose " + cluster).key(" ", 32, " ", 0);
-        keys.press("Show what will happen", "Nothing has been done yet").press("Make plans", "Made plans");
-        keys.press("Now", "Review").press("Review", "While it moves");
-        keys.unfold("Comment")
+        keys.activateAndAwait("Show what will happen", "Nothing has been done yet").activateAndAwait("Make plans", "Made plans");
+        keys.activateAndAwait("Now", "Review").activateAndAwait("Review", "While it moves");
+        keys.expandSection("Comment")
                 .tabTo("Your comment")
                 .type("Who is on call?")
-                .press("Add the comment", "Who is on call?");
-        keys.tabTo("Answer").type("Ann").press("Resolve", "Resolved by");
-        keys.unfold("Approve").press("Approve the plan of " + cluster, "is approved");
-        keys.press("Now", "Start wave").press("Start wave", "Waits for");
-        keys.unfold("Start wave").press("Start wave", "is started");
+                .activateAndAwait("Add the comment", "Who is on call?");
+        keys.tabTo("Answer").type("Ann").activateAndAwait("Resolve", "Resolved by");
+        keys.expandSection("Approve").activateAndAwait("Approve the plan of " + cluster, "is approved");
+        keys.activateAndAwait("Now", "Start wave").activateAndAwait("Start wave", "Waits for");
+        keys.expandSection("Start wave").activateAndAwait("Start wave", "is started");
     }
 
     private static void awaitState(String cluster, String state) {
@@ -147,7 +147,7 @@ class ConsoleJourneyIT {
         try {
             browser.awaitText("Stale since");
         } finally {
-            convoy.startAgain();
+            convoy.restart();
         }
         imported("journal");
 
@@ -161,12 +161,12 @@ class ConsoleJourneyIT {
 
     @Test
     void aPageWhoseFirstConnectionFailsTriesAgain() {
-        browser.block("*/ui/live*");
+        browser.blockUrls("*/ui/live*");
         open("/ui/clusters");
         browser.awaitText("Stale since");
         imported("ratings");
 
-        browser.block();
+        browser.blockUrls();
 
         browser.awaitText("ratings");
         browser.awaitText("Live");
@@ -176,11 +176,11 @@ class ConsoleJourneyIT {
     void aPageThatCouldNotFetchItsNewsFetchesThemLater() {
         open("/ui/clusters");
         browser.awaitText("Live");
-        browser.block("*/ui/clusters*");
+        browser.blockUrls("*/ui/clusters*");
         imported("reviews");
         browser.awaitText("Stale since");
 
-        browser.block();
+        browser.blockUrls();
 
         browser.awaitText("reviews");
         browser.awaitText("Live");
@@ -192,7 +192,7 @@ class ConsoleJourneyIT {
                 const Real = EventSource;
                 EventSource = function () { EventSource = Real; return {addEventListener() {}, close() {}}; };
                 """;
-        browser.call("Page.addScriptToEvaluateOnNewDocument", Map.of("source", firstIsDeaf));
+        browser.sendCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", firstIsDeaf));
         open("/ui/clusters");
 
         imported("returns");

@@ -43,7 +43,7 @@ class ConsoleTest {
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     /** As a browser sends a form of one of the console's own pages. */
@@ -53,8 +53,8 @@ class ConsoleTest {
 
     @Test
     void homeSaysWhatNeedsSomebodyNow() {
-        ClusterName cluster = ApiClusters.imported();
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + cluster + "]}]")
+        ClusterName cluster = ApiClusters.importNewCluster();
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + cluster + "]}]")
                 .then()
                 .statusCode(200);
 
@@ -75,8 +75,8 @@ class ConsoleTest {
 
     @Test
     void whatPeopleHaveWrittenIsShownAsTheyWroteIt() {
-        ClusterName cluster = ApiClusters.imported();
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + cluster + "]}]")
+        ClusterName cluster = ApiClusters.importNewCluster();
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + cluster + "]}]")
                 .then()
                 .statusCode(200);
         given().contentType("application/json")
@@ -100,7 +100,7 @@ class ConsoleTest {
 
     @Test
     void peopleSignInWithATokenOfTheirs() {
-        String token = TokensForTests.token("ann", "viewer");
+        String token = TokensForTests.createToken("ann", "viewer");
 
         form().formParam("token", token + "0")
                 .post("/sign-in")
@@ -132,7 +132,7 @@ class ConsoleTest {
     @ParameterizedTest
     @ValueSource(strings = {"/ui?q=%", "/ui/<b>", "/ui?a|b", "/ui/\\evil.example"})
     void whatIsNoAddressLeadsHomeAfterSigningIn(String next) {
-        form().formParam("token", TokensForTests.token("ann", "viewer"))
+        form().formParam("token", TokensForTests.createToken("ann", "viewer"))
                 .formParam("next", next)
                 .post("/sign-in")
                 .then()
@@ -142,7 +142,7 @@ class ConsoleTest {
 
     @Test
     void theFleetIsFilteredSortedCountedAndDownloaded() {
-        ClusterName cluster = ApiClusters.imported();
+        ClusterName cluster = ApiClusters.importNewCluster();
 
         get("/ui/clusters?kind=&team=orders&sort=-region&group=region&columns=region&columns=tier&q=" + cluster)
                 .then()
@@ -168,7 +168,7 @@ class ConsoleTest {
     @Test
     void aRunIsFollowedPausedAndRolledBack() {
         String cluster = "pretended-" + UUID.randomUUID().toString().substring(0, 8);
-        String run = PretendedRun.started(cluster);
+        String run = PretendedRun.startRun(cluster);
         String page = "/ui/runs/" + run;
 
         get("/ui/clusters/" + cluster).then().body(containsString(page));
@@ -196,9 +196,9 @@ class ConsoleTest {
 
     @Test
     void aClusterTellsWhatImportsHaveChanged() {
-        ClusterName cluster = ApiClusters.imported();
+        ClusterName cluster = ApiClusters.importNewCluster();
 
-        given().body(ApiClusters.yaml(cluster.value()).replace("gold", "bronze"))
+        given().body(ApiClusters.inventoryYaml(cluster.value()).replace("gold", "bronze"))
                 .post("/api/v1/inventory/imports")
                 .then()
                 .statusCode(200);
@@ -212,7 +212,7 @@ class ConsoleTest {
 
     @Test
     void theProgramsNumbersAreTriedInAFormBeforeAnythingIsSaved() {
-        ProgramCalls.put("limits: {clusters: 2}\nwaves: [{name: pilot, soak: P1D, clusters: [" + ApiClusters.imported()
+        ProgramCalls.putProgram("limits: {clusters: 2}\nwaves: [{name: pilot, soak: P1D, clusters: [" + ApiClusters.importNewCluster()
                         + "]}]")
                 .then()
                 .statusCode(200);
@@ -231,7 +231,7 @@ class ConsoleTest {
 
     @Test
     void theWholeProgramIsHeldAndReleased() {
-        ProgramCalls.put("waves: [{name: pilot, clusters: [" + ApiClusters.imported() + "]}]")
+        ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + ApiClusters.importNewCluster() + "]}]")
                 .then()
                 .statusCode(200);
 
@@ -295,7 +295,7 @@ class ConsoleTest {
 
     @Test
     void whatHappenedWhileTheConnectionWasLostIsToldAtOnce() throws IOException, InterruptedException {
-        ApiClusters.imported();
+        ApiClusters.importNewCluster();
 
         HttpRequest again = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + "/ui/live"))
                 .header("Last-Event-ID", "1-0")

@@ -10,16 +10,16 @@ import java.util.Map;
 /** Operates the browser with the keyboard alone, so that a test fails if Tab does not reach a control. */
 record Keyboard(Browser browser) {
 
-    private static final int MOST_TABS = 150;
-    private static final int CONTROL = 2;
-    private static final String FOCUSED =
+    private static final int MAX_TABS = 150;
+    private static final int CONTROL_MODIFIER = 2;
+    private static final String FOCUSED_NAME_SCRIPT =
             "(one => one == document.body ? '' : (one.ariaLabel || (one.labels?.[0] ?? one).textContent).trim())(document.activeElement)";
 
     /** Tabs to the next link, button or field whose name begins with the given text. */
     Keyboard tabTo(String name) {
-        for (int tabs = 0; tabs < MOST_TABS; tabs++) {
+        for (int tabs = 0; tabs < MAX_TABS; tabs++) {
             key("Tab", 9, "", 0);
-            if (browser.evaluate(FOCUSED).asText().startsWith(name)) {
+            if (browser.evaluate(FOCUSED_NAME_SCRIPT).asText().startsWith(name)) {
                 return this;
             }
         }
@@ -28,46 +28,46 @@ record Keyboard(Browser browser) {
     }
 
     /** Expands the collapsed section with the given name. */
-    Keyboard unfold(String name) {
-        return tabTo(name).enter();
+    Keyboard expandSection(String name) {
+        return tabTo(name).pressEnter();
     }
 
     /** Follows a link or submits a form, and waits for a new page that contains the text. */
-    Keyboard press(String name, String words) {
+    Keyboard activateAndAwait(String name, String expectedText) {
         tabTo(name);
         browser.evaluate("window.left = true");
-        enter();
+        pressEnter();
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> browser.evaluate("!window.left").asBoolean());
-        browser.awaitText(words);
+        browser.awaitText(expectedText);
         return this;
     }
 
-    Keyboard enter() {
+    Keyboard pressEnter() {
         return key("Enter", 13, "\r", 0);
     }
 
-    Keyboard control(char letter) {
-        return key(String.valueOf(letter), Character.toUpperCase(letter), "", CONTROL);
+    Keyboard pressControl(char letter) {
+        return key(String.valueOf(letter), Character.toUpperCase(letter), "", CONTROL_MODIFIER);
     }
 
     Keyboard type(String text) {
-        browser.call("Input.insertText", Map.of("text", text));
+        browser.sendCommand("Input.insertText", Map.of("text", text));
         return this;
     }
 
     /** Selects a file for the focused field, as the system's file dialog would. */
-    Keyboard choose(Path file) {
-        String field = browser.call("Runtime.evaluate", Map.of("expression", "document.activeElement"))
+    Keyboard chooseFile(Path file) {
+        String field = browser.sendCommand("Runtime.evaluate", Map.of("expression", "document.activeElement"))
                 .at("/result/objectId")
                 .asText();
-        browser.call("DOM.setFileInputFiles", Map.of("objectId", field, "files", List.of(file.toString())));
+        browser.sendCommand("DOM.setFileInputFiles", Map.of("objectId", field, "files", List.of(file.toString())));
         return this;
     }
 
     Keyboard key(String key, int code, String text, int modifiers) {
         for (String type : List.of("keyDown", "keyUp")) {
-            browser.call(
+            browser.sendCommand(
                     "Input.dispatchKeyEvent",
                     Map.of(
                             "type",

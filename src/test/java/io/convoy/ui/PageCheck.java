@@ -16,16 +16,16 @@ import org.assertj.core.api.SoftAssertions;
  */
 public final class PageCheck {
 
-    private static final Path PICTURES = Path.of(System.getProperty("convoy.pictures", "target/console"));
-    private static final int WIDE = 1280;
-    private static final int PHONE = 360;
+    private static final Path SCREENSHOT_DIRECTORY = Path.of(System.getProperty("convoy.pictures", "target/console"));
+    private static final int DESKTOP_WIDTH = 1280;
+    private static final int PHONE_WIDTH = 360;
     private static final int HEIGHT = 860;
 
-    private static final String VIOLATIONS = """
+    private static final String VIOLATIONS_SCRIPT = """
             axe.run().then(found => found.violations.map(one => one.id + ': ' + one.nodes.map(node => node.html).join(' ')).join('\\n'))
             """;
 
-    private static final String WIDER = """
+    private static final String OVERFLOW_SCRIPT = """
             document.documentElement.scrollWidth <= innerWidth ? '' : [...document.querySelectorAll('body *')]
                 .filter(one => one.getBoundingClientRect().right > innerWidth).map(one => one.outerHTML.slice(0, 200)).join('\\n')
             """;
@@ -37,36 +37,36 @@ public final class PageCheck {
      *
      * @param paths the path of each page, keyed by the name of its screenshot
      */
-    public static void all(URI console, Map<String, String> paths) throws IOException {
-        SoftAssertions pages = new SoftAssertions();
+    public static void checkPages(URI console, Map<String, String> paths) throws IOException {
+        SoftAssertions softly = new SoftAssertions();
         try (Browser browser = Browser.start()) {
             for (Map.Entry<String, String> page : paths.entrySet()) {
-                browser.see(WIDE, HEIGHT, Browser.Colours.LIGHT);
-                browser.open(console.resolve(page.getValue()).toString());
-                browser.picture(PICTURES.resolve(page.getKey() + ".png"));
-                browser.evaluate(axe());
-                for (Browser.Colours colours : Browser.Colours.values()) {
-                    browser.see(WIDE, HEIGHT, colours);
-                    check(pages, browser, page.getKey() + " in " + colours);
+                browser.emulateDisplay(DESKTOP_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
+                browser.openPage(console.resolve(page.getValue()).toString());
+                browser.saveScreenshot(SCREENSHOT_DIRECTORY.resolve(page.getKey() + ".png"));
+                browser.evaluate(readAxeScript());
+                for (Browser.ColourScheme scheme : Browser.ColourScheme.values()) {
+                    browser.emulateDisplay(DESKTOP_WIDTH, HEIGHT, scheme);
+                    checkCurrentPage(softly, browser, page.getKey() + " in " + scheme);
                 }
-                browser.see(PHONE, HEIGHT, Browser.Colours.LIGHT);
-                check(pages, browser, page.getKey() + " on a phone");
+                browser.emulateDisplay(PHONE_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
+                checkCurrentPage(softly, browser, page.getKey() + " on a phone");
             }
-            pages.assertThat(browser.complaints()).isEmpty();
+            softly.assertThat(browser.errors()).isEmpty();
         }
-        pages.assertAll();
+        softly.assertAll();
     }
 
-    private static void check(SoftAssertions pages, Browser browser, String page) {
-        pages.assertThat(browser.evaluate(VIOLATIONS).asText("axe did not answer"))
+    private static void checkCurrentPage(SoftAssertions softly, Browser browser, String page) {
+        softly.assertThat(browser.evaluate(VIOLATIONS_SCRIPT).asText("axe did not answer"))
                 .as(page)
                 .isEmpty();
-        pages.assertThat(browser.evaluate(WIDER).asText())
+        softly.assertThat(browser.evaluate(OVERFLOW_SCRIPT).asText())
                 .as("%s is wider than the window", page)
                 .isEmpty();
     }
 
-    private static String axe() throws IOException {
+    private static String readAxeScript() throws IOException {
         try (InputStream script = requireNonNull(PageCheck.class.getResourceAsStream("/axe.min.js"))) {
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -15,7 +15,7 @@ final class PretendedRun {
     private PretendedRun() {}
 
     /** Imports, plans, approves and starts the cluster, and returns the id of its run. */
-    static String started(String cluster) {
+    static String startRun(String cluster) {
         given().body("""
                         apiVersion: convoy/v1
                         kind: Inventory
@@ -31,19 +31,19 @@ final class PretendedRun {
                 .post("/api/v1/inventory/imports?format=yaml")
                 .then()
                 .statusCode(200);
-        String plans = "/api/v1/clusters/" + cluster + "/plans";
-        String digest = given().post(plans).then().statusCode(201).extract().path("digest");
+        String plansPath = "/api/v1/clusters/" + cluster + "/plans";
+        String digest = given().post(plansPath).then().statusCode(201).extract().path("digest");
         given().contentType(ContentType.JSON)
                 .body(Map.of("digest", digest, "comment", "read"))
-                .put(plans + "/latest/approval")
+                .put(plansPath + "/latest/approval")
                 .then()
                 .statusCode(200);
-        ProgramCalls.put("waves: [{name: pretended, clusters: [" + cluster + "]}]")
+        ProgramCalls.putProgram("waves: [{name: pretended, clusters: [" + cluster + "]}]")
                 .then()
                 .statusCode(200);
         given().post("/api/v1/waves/pretended/start").then().statusCode(200);
-        String runs = "/api/v1/runs?cluster=" + cluster;
-        await().atMost(Duration.ofMinutes(2)).until(() -> get(runs).path("items[0].id") != null);
-        return get(runs).path("items[0].id");
+        String runsPath = "/api/v1/runs?cluster=" + cluster;
+        await().atMost(Duration.ofMinutes(2)).until(() -> get(runsPath).path("items[0].id") != null);
+        return get(runsPath).path("items[0].id");
     }
 }

@@ -78,21 +78,21 @@ class HoldRaceTest {
     @BeforeEach
     void someMoveForEverAndSomeComeAndGo() {
         begin = audit.lastSequence();
-        moving = fleet.approved(6, Duration.ofHours(1));
-        coming = fleet.approved(4, Duration.ofMillis(1));
+        moving = fleet.importAndApprove(6, Duration.ofHours(1));
+        coming = fleet.importAndApprove(4, Duration.ofMillis(1));
         program();
         waves.startWave("moving", ANN);
         waves.startWave("coming", ANN);
         await().atMost(Duration.ofMinutes(1)).until(() -> moving.stream()
-                .allMatch(cluster -> fleet.state(cluster).isPresent()));
+                .allMatch(cluster -> fleet.findRunState(cluster).isPresent()));
     }
 
     @AfterEach
     void forgetTheProgram() {
         waves.abortWave("moving", ANN);
         waves.abortWave("coming", ANN);
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -146,8 +146,8 @@ class HoldRaceTest {
     private void startAgain() {
         coming.stream()
                 .filter(cluster ->
-                        fleet.state(cluster).filter(state -> state.isFinal()).isPresent())
-                .forEach(cluster -> fleet.approve(fleet.plan(cluster)));
+                        fleet.findRunState(cluster).filter(state -> state.isFinal()).isPresent())
+                .forEach(cluster -> fleet.approvePlan(fleet.createPlan(cluster)));
     }
 
     private void pauseAndResume() {
@@ -156,7 +156,7 @@ class HoldRaceTest {
     }
 
     private void program() {
-        ProgramCalls.put("limits: {clusters: 9}\nwaves: [{name: moving, clusters: " + moving
+        ProgramCalls.putProgram("limits: {clusters: 9}\nwaves: [{name: moving, clusters: " + moving
                         + "}, {name: coming, clusters: " + coming + "}]")
                 .then()
                 .statusCode(200);

@@ -57,7 +57,7 @@ class HoldWhileClaimedTest {
 
     @BeforeEach
     void aClusterThatMayMove() {
-        cluster = fleet.approved(1, Duration.ofHours(1)).get(0);
+        cluster = fleet.importAndApprove(1, Duration.ofHours(1)).get(0);
     }
 
     @AfterEach
@@ -65,7 +65,7 @@ class HoldWhileClaimedTest {
         mayCommit.countDown();
         threads.shutdown();
         holds.removeHold(scope(), ANN);
-        fleet.end();
+        fleet.endActiveRuns();
     }
 
     @Test
@@ -81,7 +81,7 @@ class HoldWhileClaimedTest {
         assertThat(step.get(1, TimeUnit.MINUTES)).isPresent();
         assertThat(hold.get(1, TimeUnit.MINUTES).clusterCount()).isEqualTo(1);
         await().atMost(SOON)
-                .until(() -> fleet.state(cluster).orElseThrow().reason().startsWith("Held"));
+                .until(() -> fleet.findRunState(cluster).orElseThrow().reason().startsWith("Held"));
     }
 
     @Test
@@ -96,7 +96,7 @@ class HoldWhileClaimedTest {
         mayCommit.countDown();
         hold.get(1, TimeUnit.MINUTES);
         assertThat(step.get(1, TimeUnit.MINUTES)).isEmpty();
-        assertThat(fleet.state(cluster).orElseThrow().reason()).startsWith("Held");
+        assertThat(fleet.findRunState(cluster).orElseThrow().reason()).startsWith("Held");
     }
 
     private <T> T beforeCommit(T done) throws InterruptedException {
@@ -107,7 +107,7 @@ class HoldWhileClaimedTest {
 
     /** In the transaction that begins its run, so that nobody else can take it. */
     private Optional<ClaimedStep> claim() {
-        Run run = fleet.start(cluster, "alone");
+        Run run = fleet.startRun(cluster, "alone");
         FiredTrigger fired = new FiredTrigger(run.id(), run.id().toString());
         // The scheduler deletes this firing later, because its instance is unknown.
         entities.createNativeQuery("""

@@ -31,7 +31,7 @@ public class PretendedFleet {
 
     public static final Actor ANN = new Actor("ann");
 
-    private static final String CLUSTER = """
+    private static final String CLUSTER_TEMPLATE = """
               - name: %s
                 kind: cassandra
                 version: 4.1.10
@@ -41,7 +41,7 @@ public class PretendedFleet {
             """;
 
     private final String name = "pretend-" + UUID.randomUUID().toString().substring(0, 8);
-    private final List<ClusterName> all = new ArrayList<>();
+    private final List<ClusterName> allClusters = new ArrayList<>();
     private final InventoryImporter imports;
     private final PlanService plans;
     private final RunService runs;
@@ -57,22 +57,22 @@ public class PretendedFleet {
     }
 
     /** Imports more clusters whose migrations take the given time. They have no plan yet. */
-    public List<ClusterName> imported(int count, Duration length) {
-        List<ClusterName> clusters = IntStream.range(all.size(), all.size() + count)
+    public List<ClusterName> importClusters(int count, Duration duration) {
+        List<ClusterName> clusters = IntStream.range(allClusters.size(), allClusters.size() + count)
                 .mapToObj(number -> new ClusterName(name + "-" + number))
                 .toList();
         StringBuilder file =
                 new StringBuilder("apiVersion: convoy/v1\nkind: Inventory\nfleet: " + name + "\nclusters:\n");
-        clusters.forEach(cluster -> file.append(CLUSTER.formatted(cluster, length, name)));
+        clusters.forEach(cluster -> file.append(CLUSTER_TEMPLATE.formatted(cluster, duration, name)));
         imports.importFleet(ANN, ImportFormat.YAML, file.toString().getBytes(StandardCharsets.UTF_8), Optional.empty());
-        all.addAll(clusters);
+        allClusters.addAll(clusters);
         return clusters;
     }
 
     /** Imports more clusters and approves their plans, so that they may start. */
-    public List<ClusterName> approved(int count, Duration length) {
-        List<ClusterName> clusters = imported(count, length);
-        clusters.forEach(cluster -> approve(plan(cluster)));
+    public List<ClusterName> importAndApprove(int count, Duration duration) {
+        List<ClusterName> clusters = importClusters(count, duration);
+        clusters.forEach(cluster -> approvePlan(createPlan(cluster)));
         return clusters;
     }
 
@@ -81,38 +81,38 @@ public class PretendedFleet {
         return "lab/" + name;
     }
 
-    public PlanRevision plan(ClusterName cluster) {
+    public PlanRevision createPlan(ClusterName cluster) {
         return plans.createPlan(cluster, ANN).revision();
     }
 
-    public void approve(PlanRevision plan) {
+    public void approvePlan(PlanRevision plan) {
         plans.approvePlan(plan.cluster(), plan.revision(), plan.digest(), "", ANN);
     }
 
     /** Starts a run as admission does, in the caller's transaction. */
-    public Run start(ClusterName cluster, String wave) {
+    public Run startRun(ClusterName cluster, String wave) {
         PlanRevision plan = plans.findLatest(cluster).orElseThrow();
         return runs.start(cluster, wave, plan.revision(), plan.digest(), ANN);
     }
 
-    public Optional<RunState> state(ClusterName cluster) {
+    public Optional<RunState> findRunState(ClusterName cluster) {
         return runs.findLatest(cluster).map(Run::state);
     }
 
     /** Ends all active runs of these clusters, as if they had been rolled back. */
-    public void end() {
+    public void endActiveRuns() {
         await().atMost(Duration.ofMinutes(1)).ignoreException(StaleEpochException.class).until(() -> {
             inTransaction(() -> {
-                all.stream()
+                allClusters.stream()
                         .flatMap(cluster -> store.findActiveRun(cluster).stream())
-                        .forEach(this::end);
+                        .forEach(this::markRolledBack);
                 return true;
             });
             return true;
         });
     }
 
-    private void end(Run run) {
+    private void markRolledBack(Run run) {
         store.writeState(run, new RunState.RolledBack(), clock.instant());
     }
 

@@ -12,8 +12,8 @@ import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
-import io.convoy.hooks.delivery.Automation;
-import io.convoy.hooks.delivery.Automation.Answer;
+import io.convoy.hooks.delivery.FakeWebhookReceiver;
+import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -41,7 +41,7 @@ class ProgramHooksTest {
     @TempDir
     Path secrets;
 
-    private final Automation automation = new Automation(message -> Answer.of(200));
+    private final FakeWebhookReceiver automation = new FakeWebhookReceiver(message -> Reply.of(200));
 
     @AfterEach
     void forgetTheProgram() {
@@ -95,6 +95,6 @@ class ProgramHooksTest {
     }
 
     private static Response put(String program) {
-        return ProgramCalls.put(program);
+        return ProgramCalls.putProgram(program);
     }
 }

@@ -70,7 +70,7 @@ class SetAsideTest {
     @AfterEach
     void takeTheWrongRowsAway() {
         execute(CLEARED);
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -78,7 +78,7 @@ class SetAsideTest {
         List<String> clusters = List.of("aside-moving", "aside-next", "aside-unplanned");
         importAll(clusters);
         clusters.forEach(SetAsideTest::approve);
-        ProgramCalls.put(PROGRAM).then().statusCode(200);
+        ProgramCalls.putProgram(PROGRAM).then().statusCode(200);
         given().post("/api/v1/waves/aside-first/start").then().statusCode(200);
         await().atMost(Duration.ofMinutes(2)).until(() -> !state("aside-moving").equals("NOT_STARTED"));
 

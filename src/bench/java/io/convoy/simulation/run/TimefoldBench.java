@@ -28,14 +28,14 @@ class TimefoldBench {
     @Test
     void orders() {
         for (int seed = 0; seed < FLEETS; seed++) {
-            ProgramRoster roster = ProgramBenchmark.roster(seed, 500);
+            ProgramRoster roster = ProgramBenchmark.randomRoster(seed, 500);
             List<SchedulingSubject> fleet = roster.members().stream().map(ProgramMember::subject).toList();
-            Puzzle puzzle = new Puzzle(roster.program(), fleet, ProgramBenchmark.BEGIN);
+            Puzzle puzzle = new Puzzle(roster.program(), fleet, ProgramBenchmark.START_TIME);
             List<ClusterName> longestFirst =
                     roster.members().stream().map(ProgramMember::cluster).toList();
-            double bound = LowerBound.of(Scenario.fromStart(roster, ProgramBenchmark.BEGIN, RandomnessModel.DETERMINISTIC));
+            double bound = MakespanLowerBound.computeSeconds(Scenario.fromStart(roster, ProgramBenchmark.START_TIME, RandomnessModel.DETERMINISTIC));
             long before = System.nanoTime();
-            Program found = ClusterOrderOptimizer.optimize(roster.program(), fleet, ProgramBenchmark.BEGIN);
+            Program found = ClusterOrderOptimizer.optimize(roster.program(), fleet, ProgramBenchmark.START_TIME);
             double took = (System.nanoTime() - before) / 1e9;
             List<ClusterName> searched = found.waves().get(0).clusters();
             System.out.printf(

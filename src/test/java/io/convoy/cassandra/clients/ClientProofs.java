@@ -1,7 +1,7 @@
 package io.convoy.cassandra.clients;
 
 import io.convoy.cassandra.model.KnownTools;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 
@@ -10,7 +10,7 @@ public final class ClientProofs {
 
     private ClientProofs() {}
 
-    public static StepHandler<ProveNoClients, ?> handler(MoveRig rig, KnownTools tools) {
-        return new ProveNoClientsHandler(new NodeClientSampler(rig.links(), tools));
+    public static StepHandler<ProveNoClients, ?> createHandler(CassandraRig rig, KnownTools tools) {
+        return new ProveNoClientsHandler(new NodeClientSampler(rig.connections(), tools));
     }
 }

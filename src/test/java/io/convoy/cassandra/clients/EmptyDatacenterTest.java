@@ -1,8 +1,8 @@
 package io.convoy.cassandra.clients;
 
-import static io.convoy.cassandra.clients.FakeClients.GOCQL;
-import static io.convoy.cassandra.clients.FakeClients.JAVA;
-import static io.convoy.cassandra.clients.FakeClients.NEW;
+import static io.convoy.cassandra.clients.FakeClients.GOCQL_DRIVER;
+import static io.convoy.cassandra.clients.FakeClients.JAVA_DRIVER;
+import static io.convoy.cassandra.clients.FakeClients.NEW_DATACENTER;
 import static io.convoy.cassandra.clients.FakeClients.objectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,28 +27,28 @@ class EmptyDatacenterTest {
 
     @Test
     void driversWithALocalDatacenterCauseNoWait() {
-        cluster.oldNode.serveReads("shop", JAVA, 500);
-        cluster.newNode.receive("reaper", JAVA, 500);
+        cluster.oldNode.serveReads("shop", JAVA_DRIVER, 500);
+        cluster.newNode.receiveMessages("reaper", JAVA_DRIVER, 500);
 
         assertThat(check(0)).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void gocqlIsGivenTimeToTryTheNewNodesAgain() {
-        cluster.oldNode.serveReads("shop", GOCQL, 500);
+        cluster.oldNode.serveReads("shop", GOCQL_DRIVER, 500);
 
         assertThat(check(0)).isInstanceOf(Outcome.Waiting.class);
-        cluster.newNode.receive("shop", GOCQL, 4);
+        cluster.newNode.receiveMessages("shop", GOCQL_DRIVER, 4);
         assertThat(check(69)).isInstanceOf(Outcome.Waiting.class);
         assertThat(check(1)).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void aClientOnTheEmptyNodesStopsTheRunUntilItIsCorrected() {
-        cluster.newNode.serveReads("shop", GOCQL, 40);
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 40);
         assertThat(objectionNames(check(0))).containsExactly("client:shop/gocql");
 
-        cluster.newNode.read(3);
+        cluster.newNode.countReads(3);
         cluster.newNode.clients.clear();
         assertThat(check(5)).isInstanceOf(Outcome.Waiting.class);
         assertThat(check(10)).isInstanceOf(Outcome.Done.class);
@@ -57,11 +57,11 @@ class EmptyDatacenterTest {
 
     @Test
     void aClientsFirstAndSlowestRequestsNeedNoAcknowledgementOnceItIsIdentified() {
-        cluster.newNode.serveReads("shop", GOCQL, 2);
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 2);
         assertThat(check(0)).isInstanceOf(Outcome.NeedsOperator.class);
-        cluster.newNode.serveReads("shop", GOCQL, 40);
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 40);
         assertThat(objectionNames(check(5))).containsExactly("client:shop/gocql");
-        cluster.newNode.serveReads("shop", GOCQL, 1);
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 1);
         assertThat(objectionNames(check(5))).containsExactly("client:shop/gocql");
 
         cluster.newNode.clients.clear();
@@ -70,17 +70,17 @@ class EmptyDatacenterTest {
 
     @Test
     void aJobThatHasGoneMustBeAcknowledgedAndCountsAgainAfterwards() {
-        cluster.newNode.read(1);
+        cluster.newNode.countReads(1);
         check(0);
         Outcome first = check(600);
         assertThat(objectionNames(first)).singleElement().asString().startsWith("client:requests@dc_new/");
 
-        cluster.waive(first);
-        cluster.newNode.read(1);
+        cluster.waiveAll(first);
+        cluster.newNode.countReads(1);
         Outcome second = check(5);
         assertThat(objectionNames(second)).hasSize(1).doesNotContainAnyElementsOf(objectionNames(first));
 
-        cluster.waive(second);
+        cluster.waiveAll(second);
         assertThat(check(10)).isInstanceOf(Outcome.Done.class);
     }
 
@@ -95,7 +95,7 @@ class EmptyDatacenterTest {
     void aClientThatComesDuringTheRebuildCallsTheOperatorWhileTheRebuildContinues() {
         check(0);
         assertThat(watch("rebuild-dc_new", 15)).isEqualTo(REBUILDING);
-        cluster.newNode.serveReads("shop", GOCQL, 200);
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 200);
 
         Outcome warned = watch("rebuild-dc_new", 15);
 
@@ -108,30 +108,30 @@ class EmptyDatacenterTest {
         cluster.newNode.clients.clear();
         Outcome later = watch("rebuild-dc_new", 3_600);
         assertThat(objectionNames(later)).as("the warning outlasts the client").hasSize(1);
-        cluster.waive(later);
+        cluster.waiveAll(later);
         assertThat(watch("rebuild-dc_new", 1)).isEqualTo(REBUILDING);
     }
 
     @Test
     void convoysOwnComparisonIsNoClientButAWriteBesideItIs() {
         check(0);
-        cluster.newNode.scan();
-        cluster.newNode.read(30);
+        cluster.newNode.countScan();
+        cluster.newNode.countReads(30);
         assertThat(watch("verify-dc_new", 15)).isEqualTo(REBUILDING);
-        cluster.newNode.read(30);
+        cluster.newNode.countReads(30);
         assertThat(watch("verify-dc_new", 15)).isEqualTo(REBUILDING);
 
-        cluster.newNode.write();
+        cluster.newNode.countWrite();
         assertThat(watch("verify-dc_new", 15)).isInstanceOf(Outcome.NeedsOperator.class);
     }
 
     @Test
     void requestsWhileANodeCouldNotBeReadAreFoundLater() {
-        cluster.newNode.scan();
+        cluster.newNode.countScan();
         check(0);
         cluster.newNode.failure = Optional.of("no answer");
         watch("rebuild-dc_new", 15);
-        cluster.newNode.write();
+        cluster.newNode.countWrite();
         cluster.newNode.failure = Optional.empty();
         watch("rebuild-dc_new", 15);
 
@@ -143,9 +143,9 @@ class EmptyDatacenterTest {
     @Test
     void theWatchEndsWithALastSampleAfterTheVerification() {
         check(0);
-        cluster.newNode.write();
+        cluster.newNode.countWrite();
         watch("check-consistency", 1);
-        cluster.newNode.serveReads("shop", JAVA, 900);
+        cluster.newNode.serveReads("shop", JAVA_DRIVER, 900);
 
         assertThat(watch("cutover", 60)).isEqualTo(REBUILDING);
         assertThat(measuredRows()).containsExactly(List.of("shop.orders", "", "1 request"));
@@ -157,16 +157,16 @@ class EmptyDatacenterTest {
             throw new IllegalStateException("broken");
         }));
 
-        assertThat(failing.addWarnings(REBUILDING, cluster.at("rebuild-dc_new"), cluster.after(0)))
+        assertThat(failing.addWarnings(REBUILDING, cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0)))
                 .isEqualTo(REBUILDING);
     }
 
     private Outcome check(long afterSeconds) {
-        return cluster.poll(handler, new CheckEmptyDatacenter(NEW, true, false), afterSeconds);
+        return cluster.poll(handler, new CheckEmptyDatacenter(NEW_DATACENTER, true, false), afterSeconds);
     }
 
     private Outcome watch(String step, long afterSeconds) {
-        return watchers.addWarnings(REBUILDING, cluster.at(step), cluster.after(afterSeconds));
+        return watchers.addWarnings(REBUILDING, cluster.positionOf(step), cluster.contextAfter(afterSeconds));
     }
 
     private List<List<String>> measuredRows() {

@@ -36,10 +36,10 @@ import java.util.stream.IntStream;
  */
 final class FakeClients implements ClientSampler {
 
-    static final String OLD = "dc_old";
-    static final String NEW = "dc_new";
-    static final String GOCQL = "github.com/apache/cassandra-gocql-driver v1.7.0";
-    static final String JAVA = "Apache Cassandra Java Driver 4.19.3";
+    static final String OLD_DATACENTER = "dc_old";
+    static final String NEW_DATACENTER = "dc_new";
+    static final String GOCQL_DRIVER = "github.com/apache/cassandra-gocql-driver v1.7.0";
+    static final String JAVA_DRIVER = "Apache Cassandra Java Driver 4.19.3";
 
     private static final ChangePlan PLAN = new AddDatacenterPlanBuilder(TestClusters.POLICY)
             .buildPlan("lab", TestClusters.orders(), Optional.of(TestClusters.ring()));
@@ -47,7 +47,7 @@ final class FakeClients implements ClientSampler {
     final FakeNode oldNode = new FakeNode();
     final FakeNode newNode = new FakeNode();
     final RunNotes notes = JsonNotes.empty();
-    Replication replication = TestClusters.perDatacenter(OLD, 3, NEW, 3);
+    Replication replication = TestClusters.perDatacenter(OLD_DATACENTER, 3, NEW_DATACENTER, 3);
     Optional<String> memory = Optional.empty();
 
     private RunState.Direction direction = RunState.Direction.FORWARD;
@@ -66,44 +66,44 @@ final class FakeClients implements ClientSampler {
         boolean isDown;
 
         /** Connects the client if it is not connected, and counts its messages. */
-        void receive(String role, String driver, long messages) {
+        void receiveMessages(String role, String driver, long messages) {
             String name = ClientName.of(role, driver, "");
-            long earlier = Optional.ofNullable(clients.get(name))
+            long previousMessages = Optional.ofNullable(clients.get(name))
                     .map(ConnectedClient::messages)
                     .orElse(0L);
             clients.put(
                     name,
                     new ConnectedClient(
-                            name, driver, List.of("10.0.0.7"), 1, earlier + messages, role.equals("reaper")));
+                            name, driver, List.of("10.0.0.7"), 1, previousMessages + messages, role.equals("reaper")));
         }
 
         void serveReads(String role, String driver, long count) {
-            receive(role, driver, count);
-            read(count);
+            receiveMessages(role, driver, count);
+            countReads(count);
         }
 
-        void read(long count) {
+        void countReads(long count) {
             reads.merge("shop.orders", count, Long::sum);
         }
 
-        void write() {
+        void countWrite() {
             writes.merge("shop.orders", 1L, Long::sum);
         }
 
-        void scan() {
+        void countScan() {
             scans.merge("shop.orders", 1L, Long::sum);
         }
     }
 
     @Override
-    public ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant taken) {
-        FakeNode node = datacenter.equals(OLD) ? oldNode : newNode;
+    public ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant sampledAt) {
+        FakeNode node = datacenter.equals(OLD_DATACENTER) ? oldNode : newNode;
         if (node.failure.isPresent()) {
             return new ClientSample(
-                    taken, Map.of(), Map.of("n1", node.failure.get()), node.isDown ? Set.of("n1") : Set.of());
+                    sampledAt, Map.of(), Map.of("n1", node.failure.get()), node.isDown ? Set.of("n1") : Set.of());
         }
         NodeSample sample = new NodeSample(
-                taken,
+                sampledAt,
                 node.startMillis,
                 node.reads,
                 node.scans,
@@ -111,12 +111,12 @@ final class FakeClients implements ClientSampler {
                 node.conditionalWrites,
                 node.prepares,
                 List.copyOf(node.clients.values()));
-        return new ClientSample(taken, Map.of("n1", sample), Map.of(), Set.of());
+        return new ClientSample(sampledAt, Map.of("n1", sample), Map.of(), Set.of());
     }
 
     @Override
     public List<ConnectedClient> listClientsOutside(Cluster cluster, String datacenter) {
-        return List.copyOf((datacenter.equals(OLD) ? newNode : oldNode).clients.values());
+        return List.copyOf((datacenter.equals(OLD_DATACENTER) ? newNode : oldNode).clients.values());
     }
 
     @Override
@@ -124,12 +124,12 @@ final class FakeClients implements ClientSampler {
         return Optional.of(replication);
     }
 
-    void turnBack() {
+    void startRollback() {
         direction = RunState.Direction.BACK;
     }
 
     /** Advances the clock and returns the context of the next poll. */
-    StepContext after(long seconds) {
+    StepContext contextAfter(long seconds) {
         now = now.plusSeconds(seconds);
         return new StepContext(
                 StepDriver.RUN,
@@ -144,30 +144,30 @@ final class FakeClients implements ClientSampler {
     }
 
     /** Returns the position of the step whose id has the given suffix. */
-    Position at(String word) {
+    Position positionOf(String idSuffix) {
         int index = IntStream.range(0, PLAN.steps().size())
-                .filter(i -> PLAN.steps().get(i).id().value().endsWith("-" + word))
+                .filter(i -> PLAN.steps().get(i).id().value().endsWith("-" + idSuffix))
                 .findFirst()
                 .orElseThrow();
         return new Position(PLAN, index, direction);
     }
 
-    Step step(String word) {
-        PlannedStep planned = PLAN.steps().get(at(word).step());
+    Step stepOf(String idSuffix) {
+        PlannedStep planned = PLAN.steps().get(positionOf(idSuffix).step());
         return direction == RunState.Direction.FORWARD
                 ? planned.apply()
                 : planned.undo().step().orElseThrow();
     }
 
     <S extends Step, M extends Record> Outcome poll(StepHandler<S, M> handler, S step, long afterSeconds) {
-        JsonStepMemory known = new JsonStepMemory(memory);
+        JsonStepMemory stepMemory = new JsonStepMemory(memory);
         Outcome outcome = handler.advance(
-                step, after(afterSeconds), known.deserialize(handler.memoryType()).orElseThrow());
-        memory = outcome instanceof Outcome.Done ? Optional.empty() : known.currentJson();
+                step, contextAfter(afterSeconds), stepMemory.deserialize(handler.memoryType()).orElseThrow());
+        memory = outcome instanceof Outcome.Done ? Optional.empty() : stepMemory.currentJson();
         return outcome;
     }
 
-    void waive(Outcome outcome) {
+    void waiveAll(Outcome outcome) {
         StepObjections.listIn(outcome)
                 .forEach(objection -> Waiver.save(notes, new Waiver(objection, "test", "ann", now)));
     }

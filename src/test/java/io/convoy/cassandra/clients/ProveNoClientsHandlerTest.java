@@ -1,8 +1,8 @@
 package io.convoy.cassandra.clients;
 
-import static io.convoy.cassandra.clients.FakeClients.GOCQL;
-import static io.convoy.cassandra.clients.FakeClients.JAVA;
-import static io.convoy.cassandra.clients.FakeClients.OLD;
+import static io.convoy.cassandra.clients.FakeClients.GOCQL_DRIVER;
+import static io.convoy.cassandra.clients.FakeClients.JAVA_DRIVER;
+import static io.convoy.cassandra.clients.FakeClients.OLD_DATACENTER;
 import static io.convoy.cassandra.clients.FakeClients.objectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Test;
 
 class ProveNoClientsHandlerTest {
 
-    private static final ProveNoClients MOVED = new ProveNoClients(OLD, Duration.ofMinutes(10), Optional.of(true));
-    private static final ProveNoClients STANDSTILL = new ProveNoClients(OLD, Duration.ofSeconds(10));
+    private static final ProveNoClients MOVED = new ProveNoClients(OLD_DATACENTER, Duration.ofMinutes(10), Optional.of(true));
+    private static final ProveNoClients STANDSTILL = new ProveNoClients(OLD_DATACENTER, Duration.ofSeconds(10));
 
     private final FakeClients cluster = new FakeClients();
     private final ProveNoClientsHandler handler = new ProveNoClientsHandler(cluster);
 
     @Test
     void theWholeQuietTimeMustPassAndToolsDoNotCount() {
-        cluster.oldNode.read(500);
-        cluster.oldNode.receive("reaper", JAVA, 900);
+        cluster.oldNode.countReads(500);
+        cluster.oldNode.receiveMessages("reaper", JAVA_DRIVER, 900);
 
         assertThat(poll(0)).isInstanceOf(Outcome.Waiting.class);
         assertThat(poll(599)).isInstanceOf(Outcome.Waiting.class);
@@ -33,9 +33,9 @@ class ProveNoClientsHandlerTest {
 
     @Test
     void anIdlePoolOfAClientThatHasMovedPassesAndIsNamedInTheEvidence() {
-        connectToBoth(GOCQL);
+        connectToBoth(GOCQL_DRIVER);
         poll(0);
-        cluster.oldNode.receive("shop", GOCQL, 120);
+        cluster.oldNode.receiveMessages("shop", GOCQL_DRIVER, 120);
 
         assertThat(poll(600)).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                 .anyMatch(line -> line.contains("shop/gocql") && line.contains("HostFilter")));
@@ -43,9 +43,9 @@ class ProveNoClientsHandlerTest {
 
     @Test
     void aClientThatWorksInBothDatacentersIsNamed() {
-        connectToBoth(GOCQL);
+        connectToBoth(GOCQL_DRIVER);
         poll(0);
-        cluster.oldNode.serveReads("shop", GOCQL, 300);
+        cluster.oldNode.serveReads("shop", GOCQL_DRIVER, 300);
 
         assertThat(StepObjections.listIn(poll(60))).singleElement().satisfies(client -> {
             assertThat(client.name()).isEqualTo("client:shop/gocql");
@@ -55,38 +55,38 @@ class ProveNoClientsHandlerTest {
 
     @Test
     void anyOtherIdleClientMayBeAForgottenJob() {
-        connectToBoth(JAVA);
-        cluster.oldNode.receive("reports", GOCQL, 3);
+        connectToBoth(JAVA_DRIVER);
+        cluster.oldNode.receiveMessages("reports", GOCQL_DRIVER, 3);
 
         assertThat(objectionNames(poll(0))).containsExactly("client:reports/gocql", "client:shop/java");
     }
 
     @Test
     void aStandstillAllowsNoIdlePool() {
-        connectToBoth(GOCQL);
+        connectToBoth(GOCQL_DRIVER);
 
         assertThat(objectionNames(cluster.poll(handler, STANDSTILL, 0))).containsExactly("client:shop/gocql");
     }
 
     @Test
     void aWaivedClientExplainsItsOwnRequestsOnly() {
-        cluster.oldNode.serveReads("shop", JAVA, 50);
-        cluster.waive(poll(0));
-        cluster.oldNode.serveReads("shop", JAVA, 50);
+        cluster.oldNode.serveReads("shop", JAVA_DRIVER, 50);
+        cluster.waiveAll(poll(0));
+        cluster.oldNode.serveReads("shop", JAVA_DRIVER, 50);
         assertThat(poll(60)).isInstanceOf(Outcome.Waiting.class);
 
-        cluster.oldNode.serveReads("shop", JAVA, 50);
-        cluster.oldNode.read(1_000);
+        cluster.oldNode.serveReads("shop", JAVA_DRIVER, 50);
+        cluster.oldNode.countReads(1_000);
         assertThat(poll(600)).isInstanceOf(Outcome.NeedsOperator.class);
 
-        cluster.oldNode.serveReads("shop", JAVA, 50);
+        cluster.oldNode.serveReads("shop", JAVA_DRIVER, 50);
         assertThat(poll(600)).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void aJobThatCameAndWentRestartsTheQuietTimeAndCallsTheOperator() {
         poll(0);
-        cluster.oldNode.write();
+        cluster.oldNode.countWrite();
 
         assertThat(poll(590)).isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
                         needs.request().instructions())
@@ -97,9 +97,9 @@ class ProveNoClientsHandlerTest {
 
     @Test
     void theLastRequestsOfAClientThatHasLeftCallNoOperator() {
-        cluster.oldNode.serveReads("shop", JAVA, 50);
+        cluster.oldNode.serveReads("shop", JAVA_DRIVER, 50);
         poll(0);
-        cluster.oldNode.read(5);
+        cluster.oldNode.countReads(5);
         cluster.oldNode.clients.clear();
 
         assertThat(poll(5)).isInstanceOf(Outcome.Waiting.class);
@@ -116,7 +116,7 @@ class ProveNoClientsHandlerTest {
 
     @Test
     void aRestartVoidsTheQuietTimeButADroppedTableDoesNot() {
-        cluster.oldNode.read(70);
+        cluster.oldNode.countReads(70);
         poll(0);
         cluster.oldNode.startMillis++;
         cluster.oldNode.reads.replaceAll((table, count) -> 0L);
@@ -145,8 +145,8 @@ class ProveNoClientsHandlerTest {
     }
 
     private void connectToBoth(String driver) {
-        cluster.oldNode.receive("shop", driver, 3);
-        cluster.newNode.receive("shop", driver, 3);
+        cluster.oldNode.receiveMessages("shop", driver, 3);
+        cluster.newNode.receiveMessages("shop", driver, 3);
     }
 
     private Outcome poll(long afterSeconds) {

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.clients;
 
-import static io.convoy.cassandra.clients.FakeClients.GOCQL;
-import static io.convoy.cassandra.clients.FakeClients.JAVA;
-import static io.convoy.cassandra.clients.FakeClients.NEW;
-import static io.convoy.cassandra.clients.FakeClients.OLD;
+import static io.convoy.cassandra.clients.FakeClients.GOCQL_DRIVER;
+import static io.convoy.cassandra.clients.FakeClients.JAVA_DRIVER;
+import static io.convoy.cassandra.clients.FakeClients.NEW_DATACENTER;
+import static io.convoy.cassandra.clients.FakeClients.OLD_DATACENTER;
 import static io.convoy.cassandra.clients.FakeClients.objectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +37,7 @@ class ReturnedClientsGuardTest {
                                 "withdraw-shop")
                         .filter(this::applies))
                 .containsExactly("point-of-no-return", "withdraw-billing", "withdraw-shop");
-        cluster.turnBack();
+        cluster.startRollback();
         assertThat(Stream.of("replicate-shop", "replicate-system_auth", "verify-dc_new")
                         .filter(this::applies))
                 .containsExactly("replicate-shop");
@@ -45,9 +45,9 @@ class ReturnedClientsGuardTest {
 
     @Test
     void aQuietDatacenterPassesAtOnceAlthoughConvoyHasComparedIt() {
-        prove(OLD);
-        cluster.oldNode.scan();
-        cluster.oldNode.read(12);
+        prove(OLD_DATACENTER);
+        cluster.oldNode.countScan();
+        cluster.oldNode.countReads(12);
 
         assertThat(check("point-of-no-return", 60)).isEmpty();
         assertThat(check("withdraw-shop", 1)).isEmpty();
@@ -55,45 +55,45 @@ class ReturnedClientsGuardTest {
 
     @Test
     void anIdlePoolThatRefreshesItsMetadataIsNotBlamedForTheComparison() {
-        cluster.oldNode.receive("shop", GOCQL, 3);
-        cluster.newNode.receive("shop", GOCQL, 3);
-        prove(OLD);
-        cluster.oldNode.scan();
-        cluster.oldNode.receive("shop", GOCQL, 20);
+        cluster.oldNode.receiveMessages("shop", GOCQL_DRIVER, 3);
+        cluster.newNode.receiveMessages("shop", GOCQL_DRIVER, 3);
+        prove(OLD_DATACENTER);
+        cluster.oldNode.countScan();
+        cluster.oldNode.receiveMessages("shop", GOCQL_DRIVER, 20);
         assertThat(check("withdraw-billing", 5)).isEmpty();
 
-        cluster.oldNode.serveReads("shop", GOCQL, 200);
+        cluster.oldNode.serveReads("shop", GOCQL_DRIVER, 200);
         assertThat(objectionNames(check("withdraw-shop", 5).orElseThrow())).contains("client:shop/gocql");
     }
 
     @Test
     void anHourlyReadAfterTheComparisonStopsTheWithdrawalUntilItIsAcknowledged() {
-        prove(OLD);
-        cluster.oldNode.scan();
+        prove(OLD_DATACENTER);
+        cluster.oldNode.countScan();
         check("point-of-no-return", 60);
         check("point-of-no-return", 180);
-        cluster.oldNode.read(1);
+        cluster.oldNode.countReads(1);
 
         check("point-of-no-return", HOUR);
         Outcome objection = check("withdraw-shop", HOUR).orElseThrow();
 
         assertThat(StepObjections.listIn(objection)).singleElement().satisfies(requests -> assertThat(requests.detail())
                 .contains("shop.orders (1)"));
-        cluster.waive(objection);
+        cluster.waiveAll(objection);
         assertThat(check("withdraw-shop", 1)).isEmpty();
     }
 
     @Test
     void aClientThatHasConnectedAgainIsNamed() {
-        prove(OLD);
-        cluster.oldNode.receive("reports", JAVA, 3);
+        prove(OLD_DATACENTER);
+        cluster.oldNode.receiveMessages("reports", JAVA_DRIVER, 3);
 
         assertThat(objectionNames(check("withdraw-shop", HOUR).orElseThrow())).containsExactly("client:reports/java");
     }
 
     @Test
     void withoutAProofItWaitsForTheQuietTimeItself() {
-        cluster.oldNode.read(500);
+        cluster.oldNode.countReads(500);
 
         assertThat(check("withdraw-shop", 0)).containsInstanceOf(Outcome.Waiting.class);
         assertThat(check("withdraw-shop", 9)).containsInstanceOf(Outcome.Waiting.class);
@@ -102,16 +102,16 @@ class ReturnedClientsGuardTest {
 
     @Test
     void aWithdrawalThatHasHappenedIsLetThrough() {
-        prove(OLD);
-        cluster.oldNode.write();
-        cluster.replication = TestClusters.perDatacenter(NEW, 3);
+        prove(OLD_DATACENTER);
+        cluster.oldNode.countWrite();
+        cluster.replication = TestClusters.perDatacenter(NEW_DATACENTER, 3);
 
         assertThat(check("withdraw-shop", 5)).isEmpty();
     }
 
     @Test
     void aDeadNodeIsABlindSpotButAnUnreadableLiveOneStopsTheStep() {
-        prove(OLD);
+        prove(OLD_DATACENTER);
         cluster.oldNode.failure = Optional.of("no answer");
         assertThat(check("withdraw-shop", 5)).containsInstanceOf(Outcome.Blocked.class);
 
@@ -124,18 +124,18 @@ class ReturnedClientsGuardTest {
 
     @Test
     void aRollbackStopsForAJobThatWasLeftOnTheNewDatacenter() {
-        cluster.turnBack();
-        prove(NEW);
-        cluster.newNode.write();
+        cluster.startRollback();
+        prove(NEW_DATACENTER);
+        cluster.newNode.countWrite();
 
         assertThat(check("replicate-shop", HOUR)).containsInstanceOf(Outcome.NeedsOperator.class);
     }
 
     @Test
     void aRollbackFromTheRebuildDoesNotKeepClientsOnEmptyReplicas() {
-        new EmptyDatacenterWatcher(cluster).watch(cluster.at("rebuild-dc_new"), cluster.after(0));
-        cluster.newNode.serveReads("shop", GOCQL, 200);
-        cluster.turnBack();
+        new EmptyDatacenterWatcher(cluster).watch(cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0));
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 200);
+        cluster.startRollback();
 
         assertThat(check("replicate-shop", 5)).isEmpty();
     }
@@ -147,11 +147,11 @@ class ReturnedClientsGuardTest {
     }
 
     private boolean applies(String step) {
-        return guard.findRisk(cluster.step(step), cluster.at(step)).isPresent();
+        return guard.findRisk(cluster.stepOf(step), cluster.positionOf(step)).isPresent();
     }
 
     private Optional<Outcome> check(String step, long afterSeconds) {
         return new DeletionGuards(List.of(guard))
-                .check(cluster.step(step), cluster.at(step), cluster.after(afterSeconds));
+                .check(cluster.stepOf(step), cluster.positionOf(step), cluster.contextAfter(afterSeconds));
     }
 }

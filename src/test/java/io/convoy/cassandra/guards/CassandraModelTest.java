@@ -5,14 +5,14 @@ import static io.convoy.cassandra.model.TestClusters.perDatacenter;
 
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.RingMember;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.execution.guard.ModelRun;
 import io.convoy.execution.guard.ModelWorld;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.planning.TestK8ssandraPlans;
 import io.convoy.plan.model.ChangePlan;
 import java.util.List;
@@ -30,8 +30,8 @@ class CassandraModelTest {
     static final String BYSTANDER = "dc_other";
 
     private static final List<Keyspace> KEYSPACES = List.of(
-            keyspace("system_auth", TestClusters.simple(3)),
-            keyspace("legacy", TestClusters.simple(2)),
+            keyspace("system_auth", TestClusters.simpleReplication(3)),
+            keyspace("legacy", TestClusters.simpleReplication(2)),
             keyspace("reaper_db", perDatacenter("dc_old", 3)),
             keyspace(SimulatedCassandra.COUNTERS, perDatacenter("dc_old", 3)));
 
@@ -42,9 +42,9 @@ class CassandraModelTest {
 
     @Test
     void aMoveWithLightweightTransactionsLosesNothing() {
-        Topology ring = RingMaker.healthy()
-                .requests(Map.of("127.0.1.1", Map.of("CASWrite", 1L)))
-                .made();
+        Topology ring = SampleTopologyBuilder.healthy()
+                .withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 1L)))
+                .build();
         ModelRun.assertSafe(worlds(TestClusters.orders(), ring));
     }
 
@@ -61,7 +61,7 @@ class CassandraModelTest {
 
     @Test
     void aMoveOfAK8ssandraClusterLosesNothing() {
-        Cluster cluster = TestSides.orders();
+        Cluster cluster = InMemoryKubernetesClients.orders();
         Topology ring = TestClusters.ring(TestClusters.members("dc_old", 1, 3), KEYSPACES);
         ChangePlan plan = TestK8ssandraPlans.plan(ring);
         ModelRun.assertSafe(random -> new CassandraWorld(cluster, ring, plan));

@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 final class CassandraWorld implements ModelWorld {
 
     /** The steps that neither move nor delete data. */
-    private static final Set<String> WITHOUT_EFFECT = Set.of(
+    private static final Set<String> STEPS_WITHOUT_EFFECT = Set.of(
             "preflight",
             "ensure-superuser",
             "drop-superuser",
@@ -82,7 +82,7 @@ final class CassandraWorld implements ModelWorld {
         topology.keyspaces().forEach(keyspace -> ring.keyspaces.put(keyspace.name(), keyspace.replication()));
         listUserKeyspaces()
                 .forEach(keyspace ->
-                        ring.write(keyspace, ring.nodes.get(0)).holders.addAll(ring.listReplicating(keyspace)));
+                        ring.write(keyspace, ring.nodes.get(0)).holders.addAll(ring.listReplicatingDatacenters(keyspace)));
     }
 
     @Override
@@ -101,7 +101,7 @@ final class CassandraWorld implements ModelWorld {
                 new ConversionGuard(ring),
                 new DatacenterUseGuard(ring),
                 new HintDeliveryGuard(ring),
-                new ReplicaComparisonGuard(ring, ring.marks),
+                new ReplicaComparisonGuard(ring, ring.baselines),
                 new ReplicationDriftGuard(ring));
     }
 
@@ -114,12 +114,12 @@ final class CassandraWorld implements ModelWorld {
     }
 
     @Override
-    public void observe(Position position) {
+    public void observePosition(Position position) {
         ring.furthestStep = Math.max(ring.furthestStep, position.step());
     }
 
     @Override
-    public Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
+    public Outcome pollStep(Step step, StepContext context, JsonStepMemory memory) {
         if (step instanceof VerifyDatacenter comparison) {
             return ring.pollComparison(comparison, context);
         } else if (step instanceof RepairKeyspace repair) {
@@ -127,30 +127,30 @@ final class CassandraWorld implements ModelWorld {
         } else if (step instanceof SetReplication change) {
             boolean movesReplicas = PlanQueries.findSteps(plan, RepairKeyspace.class)
                     .anyMatch(repair -> repair.keyspace().equals(change.keyspace()));
-            ring.alter(change.keyspace(), change.replication(), movesReplicas);
+            ring.alterReplication(change.keyspace(), change.replication(), movesReplicas);
         } else if (step instanceof JoinDatacenter join) {
             IntStream.range(0, 3)
                     .forEach(number -> ring.nodes.add(new Node(join.datacenter() + "-" + number, join.datacenter())));
         } else if (step instanceof RebuildDatacenter rebuild) {
             rebuild.keyspaces()
-                    .forEach(keyspace -> ring.copy(keyspace, List.of(rebuild.source(), rebuild.datacenter())));
+                    .forEach(keyspace -> ring.copyWrites(keyspace, List.of(rebuild.source(), rebuild.datacenter())));
         } else if (step instanceof DeliverHints) {
             ring.deliverHints();
-        } else if (!WITHOUT_EFFECT.contains(step.tag())) {
-            return delete(step, context);
+        } else if (!STEPS_WITHOUT_EFFECT.contains(step.tag())) {
+            return applyDeletion(step, context);
         }
         return Outcome.done();
     }
 
-    private Outcome delete(Step step, StepContext context) {
+    private Outcome applyDeletion(Step step, StepContext context) {
         if (step instanceof DecommissionNode node) {
             if (ring.listNodes(node.datacenter()).size() == 1) {
                 ring.deleteData(node.datacenter());
             }
             ring.nodes.stream()
-                    .filter(each -> each.peer.address().equals(node.address()))
-                    .forEach(each -> each.isUp = false);
-            ring.nodes.removeIf(each -> each.peer.address().equals(node.address()));
+                    .filter(candidate -> candidate.peer.address().equals(node.address()))
+                    .forEach(candidate -> candidate.isUp = false);
+            ring.nodes.removeIf(candidate -> candidate.peer.address().equals(node.address()));
         } else if (step instanceof LeaveDatacenter leave) {
             ring.deleteData(leave.datacenter());
             ring.nodes.removeAll(ring.listNodes(leave.datacenter()));
@@ -160,16 +160,16 @@ final class CassandraWorld implements ModelWorld {
             PlanQueries.listRetiredDatacenters(plan).forEach(ring::deleteData);
         } else if (step instanceof DetachCluster) {
             PlanQueries.listRetiredDatacenters(plan)
-                    .forEach(old -> ring.alter(
-                            "reaper_db", ring.replication("reaper_db").withoutDatacenter(old), false));
+                    .forEach(retiredDatacenter -> ring.alterReplication(
+                            "reaper_db", ring.replication("reaper_db").withoutDatacenter(retiredDatacenter), false));
         } else if (step instanceof DeleteCluster) {
             // The guards see this deletion half done: its pods are down but still in the ring.
-            boolean begins = PlanQueries.listNewDatacenters(plan).stream()
+            boolean isFirstPoll = PlanQueries.listNewDatacenters(plan).stream()
                     .flatMap(name -> ring.listNodes(name).stream())
                     .anyMatch(node -> !node.isDeleted);
             PlanQueries.listNewDatacenters(plan).forEach(ring::deleteData);
             BegunDeletion.save(context.notes(), context.step(), context.now());
-            return begins ? Outcome.waiting("deleting", Duration.ZERO) : Outcome.done();
+            return isFirstPoll ? Outcome.waiting("deleting", Duration.ZERO) : Outcome.done();
         } else {
             throw new AssertionError("The model does not know " + step.tag());
         }
@@ -178,19 +178,19 @@ final class CassandraWorld implements ModelWorld {
 
     @Override
     public String injectFault(Random random, Position position) {
-        List<Node> live = ring.nodes.stream().filter(node -> node.isUp).toList();
-        if (live.isEmpty()) {
+        List<Node> liveNodes = ring.nodes.stream().filter(node -> node.isUp).toList();
+        if (liveNodes.isEmpty()) {
             return "none";
         }
-        Node node = pick(live, random);
-        String keyspace = pick(listUserKeyspaces(), random);
+        Node node = pickRandom(liveNodes, random);
+        String keyspace = pickRandom(listUserKeyspaces(), random);
         return switch (random.nextInt(10)) {
-            case 0 -> kill(node, random.nextBoolean());
+            case 0 -> killNode(node, random.nextBoolean());
             case 1 -> createKeyspace(node, random.nextInt(4) == 0);
             case 2 -> extendReplication(keyspace, node);
             case 3, 4 -> writeLate(keyspace, node, "hinted") + ", and " + killNeighbour(node);
             default ->
-                writeLate(keyspace, node, pick(List.of("replicated", "hinted", "abandoned", "forgotten"), random));
+                writeLate(keyspace, node, pickRandom(List.of("replicated", "hinted", "abandoned", "forgotten"), random));
         };
     }
 
@@ -202,20 +202,20 @@ final class CassandraWorld implements ModelWorld {
         return ring.listNodes(node.peer.datacenter()).stream()
                 .filter(other -> !other.equals(node))
                 .findFirst()
-                .map(other -> kill(other, true))
+                .map(other -> killNode(other, true))
                 .orElse("no node dies");
     }
 
-    private static String kill(Node node, boolean isForGood) {
+    private static String killNode(Node node, boolean isPermanent) {
         node.isUp = false;
-        node.isBroken = isForGood;
-        return node.peer.address() + " dies" + (isForGood ? " for good" : "");
+        node.isBroken = isPermanent;
+        return node.peer.address() + " dies" + (isPermanent ? " for good" : "");
     }
 
     private String createKeyspace(Node node, boolean isSimple) {
         String name = "late" + ring.keyspaces.size();
         ring.keyspaces.put(
-                name, isSimple ? TestClusters.simple(1) : TestClusters.perDatacenter(node.peer.datacenter(), 1));
+                name, isSimple ? TestClusters.simpleReplication(1) : TestClusters.perDatacenter(node.peer.datacenter(), 1));
         ring.write(name, node);
         return name + " is created in " + node.peer.datacenter();
     }
@@ -228,7 +228,7 @@ final class CassandraWorld implements ModelWorld {
                 || !ring.replication(keyspace).isPerDatacenter()) {
             return "none";
         }
-        ring.alter(keyspace, ring.replication(keyspace).withReplicas(datacenter, 2), false);
+        ring.alterReplication(keyspace, ring.replication(keyspace).withReplicas(datacenter, 2), false);
         ring.write(keyspace, node);
         return keyspace + " is extended to " + datacenter;
     }
@@ -237,44 +237,44 @@ final class CassandraWorld implements ModelWorld {
      * Simulates a client write through a datacenter that clients may already use. The other datacenters may miss the
      * write.
      */
-    private String writeLate(String keyspace, Node node, String usualFate) {
+    private String writeLate(String keyspace, Node node, String defaultDelivery) {
         String datacenter = node.peer.datacenter();
-        boolean isEmptyYet = PlanQueries.findStepsFrom(plan, ring.furthestStep, VerifyDatacenter.class)
+        boolean isNotYetInUse = PlanQueries.findStepsFrom(plan, ring.furthestStep, VerifyDatacenter.class)
                 .anyMatch(step -> step.again().isEmpty() && step.datacenter().equals(datacenter));
         boolean isSimple = !ring.replication(keyspace).isPerDatacenter();
-        if (isEmptyYet || (!isSimple && ring.replication(keyspace).replicasIn(datacenter) == 0)) {
+        if (isNotYetInUse || (!isSimple && ring.replication(keyspace).replicasIn(datacenter) == 0)) {
             return "none";
         }
         Write write = ring.write(keyspace, node);
-        List<String> others = ring.listReplicating(keyspace).stream()
+        List<String> otherDatacenters = ring.listReplicatingDatacenters(keyspace).stream()
                 .filter(other -> !other.equals(datacenter))
                 .toList();
-        String fate = keyspace.equals(SimulatedCassandra.COUNTERS) ? "dropped" : usualFate;
-        switch (fate) {
-            case "replicated" -> write.holders.addAll(others);
+        String delivery = keyspace.equals(SimulatedCassandra.COUNTERS) ? "dropped" : defaultDelivery;
+        switch (delivery) {
+            case "replicated" -> write.holders.addAll(otherDatacenters);
             case "hinted" -> {
-                write.hintedFor.addAll(others);
-                node.hintsWritten += others.size();
+                write.hintedFor.addAll(otherDatacenters);
+                node.hintsWritten += otherDatacenters.size();
             }
             case "abandoned" ->
                 ring.nodes.stream()
                         .filter(other -> !other.equals(node))
-                        .forEach(other -> node.abandoned.merge(other.peer.address(), 1L, Long::sum));
+                        .forEach(other -> node.abandonedHints.merge(other.peer.address(), 1L, Long::sum));
             case "forgotten" -> node.restart();
             default -> {}
         }
-        write.isUnrepaired = isSimple && (fate.equals("abandoned") || fate.equals("forgotten"));
-        return "a write to " + keyspace + " through " + node.peer.address() + " is " + fate;
+        write.isUnrepaired = isSimple && (delivery.equals("abandoned") || delivery.equals("forgotten"));
+        return "a write to " + keyspace + " through " + node.peer.address() + " is " + delivery;
     }
 
     @Override
-    public void repair(Random random) {
+    public void repairFaults(Random random) {
         ring.nodes.stream()
                 .filter(node -> !node.isUp && !node.isBroken && !node.isDeleted)
                 .forEach(Node::restart);
         if (random.nextBoolean()) {
             ring.deliverHints();
-            listUserKeyspaces().forEach(keyspace -> ring.copy(keyspace, ring.listReplicating(keyspace)));
+            listUserKeyspaces().forEach(keyspace -> ring.copyWrites(keyspace, ring.listReplicatingDatacenters(keyspace)));
         }
         if (random.nextBoolean()) {
             // The owners drop the keyspaces that they created during the run.
@@ -287,12 +287,12 @@ final class CassandraWorld implements ModelWorld {
     public List<String> findLostData(Set<String> acceptedLosses) {
         return ring.writes.stream()
                 .filter(write -> write.holders.isEmpty())
-                .filter(write -> acceptedLosses.stream().noneMatch(loss -> covers(loss, write)))
+                .filter(write -> acceptedLosses.stream().noneMatch(loss -> isCoveredBy(loss, write)))
                 .map(write -> "a write to " + write.keyspace + " went with " + write.lostWith)
                 .toList();
     }
 
-    private static boolean covers(String loss, Write write) {
+    private static boolean isCoveredBy(String loss, Write write) {
         List<String> names = List.of(loss.split("[:@+]", -1));
         return switch (names.get(0)) {
             case "keyspace" -> names.contains(write.keyspace) && names.contains(write.lostWith);
@@ -311,7 +311,7 @@ final class CassandraWorld implements ModelWorld {
                 .toList();
     }
 
-    private static <T> T pick(List<T> choices, Random random) {
+    private static <T> T pickRandom(List<T> choices, Random random) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

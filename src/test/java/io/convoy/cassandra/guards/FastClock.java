@@ -18,23 +18,23 @@ public final class FastClock {
 
     private final Instant origin = Instant.now();
 
-    public <S extends Step, M extends Record> StepHandler<S, M> drive(StepHandler<S, M> handler) {
+    public <S extends Step, M extends Record> StepHandler<S, M> wrap(StepHandler<S, M> handler) {
         return new StepHandler<>() {
             @Override
-            public Outcome advance(S step, StepContext real, StepMemory<M> memory) {
-                Instant now = origin.plus(Duration.between(origin, real.now()).multipliedBy(SPEED));
+            public Outcome advance(S step, StepContext realContext, StepMemory<M> memory) {
+                Instant now = origin.plus(Duration.between(origin, realContext.now()).multipliedBy(SPEED));
                 return handler.advance(
                         step,
                         new StepContext(
-                                real.run(),
-                                real.step(),
-                                real.direction(),
-                                real.cluster(),
-                                real.attempt(),
+                                realContext.run(),
+                                realContext.step(),
+                                realContext.direction(),
+                                realContext.cluster(),
+                                realContext.attempt(),
                                 now,
                                 now,
-                                real.confirmation(),
-                                real.notes()),
+                                realContext.confirmation(),
+                                realContext.notes()),
                         memory);
             }
 

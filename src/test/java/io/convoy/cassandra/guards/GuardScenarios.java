@@ -8,11 +8,11 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.base.StepId;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.marks.HeldMarks;
+import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
 import io.convoy.cassandra.marks.ComparisonBaselines;
 import io.convoy.cassandra.marks.NodeHintCounts;
 import io.convoy.cassandra.model.Cql;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
@@ -51,39 +51,39 @@ public final class GuardScenarios {
 
     private static final String OLD = "dc_old";
     private static final String NEW = "dc_new";
-    private static final Replication BOTH = Replication.perDatacenter(Map.of(OLD, 1, NEW, 1));
-    private static final String REPLICATED = " WITH replication = " + Cql.formatReplication(BOTH);
+    private static final Replication BOTH_DATACENTERS = Replication.perDatacenter(Map.of(OLD, 1, NEW, 1));
+    private static final String REPLICATION_CLAUSE = " WITH replication = " + Cql.formatReplication(BOTH_DATACENTERS);
 
-    private final MoveRig rig;
+    private final CassandraRig rig;
     private final LabCluster source;
     private final String oldNode;
     private final String newNode;
-    private final StepHandler<SetReplication, ?> alter;
+    private final StepHandler<SetReplication, ?> replicationHandler;
     private final FastClock clock = new FastClock();
     private final StepDriver driver;
-    private final VerifyDatacenterHandler comparisons;
+    private final VerifyDatacenterHandler comparisonHandler;
     private final DeletionGuard[] guards;
 
-    public GuardScenarios(MoveRig rig, LabCluster source, LabCluster target, StepHandler<SetReplication, ?> alter) {
-        ComparisonBaselines marks = new HeldMarks();
+    public GuardScenarios(CassandraRig rig, LabCluster source, LabCluster target, StepHandler<SetReplication, ?> replicationHandler) {
+        ComparisonBaselines baselines = new InMemoryComparisonBaselines();
         this.rig = rig;
         this.source = source;
         this.oldNode = source.addresses().get(0);
         this.newNode = target.addresses().get(0);
-        this.alter = alter;
+        this.replicationHandler = replicationHandler;
         this.driver = new StepDriver(
                 rig.cluster(),
-                new StepDriver.Patience(Duration.ofMinutes(3), Duration.ofMillis(300)),
+                new StepDriver.PollLimits(Duration.ofMinutes(3), Duration.ofMillis(300)),
                 UnreachableException.class::isInstance);
-        this.comparisons = new VerifyDatacenterHandler(rig.links(), marks);
-        GuardClusterAccess proofs = new LiveGuardClusterAccess(
-                rig.links(), comparisons, new RepairKeyspaceHandler(rig.links()), run -> Integer.MAX_VALUE);
+        this.comparisonHandler = new VerifyDatacenterHandler(rig.connections(), baselines);
+        GuardClusterAccess clusterAccess = new LiveGuardClusterAccess(
+                rig.connections(), comparisonHandler, new RepairKeyspaceHandler(rig.connections()), run -> Integer.MAX_VALUE);
         this.guards = new DeletionGuard[] {
-            new ConversionGuard(proofs),
-            new DatacenterUseGuard(proofs),
-            new HintDeliveryGuard(proofs),
-            new ReplicaComparisonGuard(proofs, marks),
-            new ReplicationDriftGuard(proofs)
+            new ConversionGuard(clusterAccess),
+            new DatacenterUseGuard(clusterAccess),
+            new HintDeliveryGuard(clusterAccess),
+            new ReplicaComparisonGuard(clusterAccess, baselines),
+            new ReplicationDriftGuard(clusterAccess)
         };
     }
 
@@ -92,36 +92,36 @@ public final class GuardScenarios {
      * STORAGE and no clustering column, so its hidden columns must not be selected.
      */
     public void missACounterUpdateAfterTheComparison() {
-        change("CREATE KEYSPACE tallies" + REPLICATED);
-        change("CREATE TABLE tallies.t (id int PRIMARY KEY, \"C0\" counter) WITH COMPACT STORAGE");
-        write(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
-        assertThat(driver.complete(clock.drive(comparisons), comparison("tallies", false)))
+        changeSchema("CREATE KEYSPACE tallies" + REPLICATION_CLAUSE);
+        changeSchema("CREATE TABLE tallies.t (id int PRIMARY KEY, \"C0\" counter) WITH COMPACT STORAGE");
+        executeWrite(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
+        assertThat(driver.completeStep(clock.wrap(comparisonHandler), comparisonStep("tallies", false)))
                 .anyMatch(line -> line.contains("1 rows of tallies are equal"));
         // Writing while the new datacenter is no replica imitates a dropped update: there is no hint, no counter change
         // and no restart.
-        driver.complete(alter, new SetReplication("tallies", BOTH.withoutDatacenter(NEW)));
-        write(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
-        driver.complete(alter, new SetReplication("tallies", BOTH));
+        driver.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS.withoutDatacenter(NEW)));
+        executeWrite(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
+        driver.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS));
 
-        assertThat(driver.until(clock.drive(comparisons), comparison("tallies", true), GuardScenarios::hasStopped))
+        assertThat(driver.pollUntil(clock.wrap(comparisonHandler), comparisonStep("tallies", true), GuardScenarios::hasStopped))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("1 row of tallies.t"));
-        Position withdrawal = new Position(plan("tallies"), 3, Direction.FORWARD);
-        assertThat(listNames(poll(withdrawal, GuardScenarios::hasStopped))).containsExactly("keyspace:tallies@dc_old");
-        assertThat(readReplication("tallies")).isEqualTo(BOTH);
+        Position withdrawal = new Position(buildPlan("tallies"), 3, Direction.FORWARD);
+        assertThat(listObjectionNames(pollUntil(withdrawal, GuardScenarios::hasStopped))).containsExactly("keyspace:tallies@dc_old");
+        assertThat(readReplication("tallies")).isEqualTo(BOTH_DATACENTERS);
 
         Waiver.save(
                 driver.notes(),
                 new Waiver(StepObjection.waivable("table", "tallies.t", ""), "estimates", "test", Instant.now()));
-        poll(withdrawal, Outcome.Done.class::isInstance);
-        assertThat(readReplication("tallies")).isEqualTo(BOTH.withoutDatacenter(OLD));
+        pollUntil(withdrawal, Outcome.Done.class::isInstance);
+        assertThat(readReplication("tallies")).isEqualTo(BOTH_DATACENTERS.withoutDatacenter(OLD));
         assertThat(driver.notes().listMeasurements().toString()).contains("Table tallies.t is waived");
     }
 
     public void createAKeyspaceThatNoStepMoves() {
-        change("CREATE KEYSPACE sudden WITH replication = " + Cql.formatReplication(BOTH.withoutDatacenter(NEW)));
+        changeSchema("CREATE KEYSPACE sudden WITH replication = " + Cql.formatReplication(BOTH_DATACENTERS.withoutDatacenter(NEW)));
         for (int index : List.of(2, 4)) {
-            Position position = new Position(plan("busy"), index, Direction.FORWARD);
+            Position position = new Position(buildPlan("busy"), index, Direction.FORWARD);
             StepContext context = new StepContext(
                     StepDriver.RUN,
                     new StepId("step"),
@@ -137,14 +137,14 @@ public final class GuardScenarios {
                     .check(position.currentSteps().get(0), position, context)
                     .orElseThrow();
 
-            assertThat(listNames(outcome)).contains("keyspace:sudden@dc_old");
-            assertThat(listNames(outcome).contains("keyspace:busy@dc_old"))
+            assertThat(listObjectionNames(outcome)).contains("keyspace:sudden@dc_old");
+            assertThat(listObjectionNames(outcome).contains("keyspace:busy@dc_old"))
                     .as("a keyspace that a later step moves")
                     .isEqualTo(index == 4);
         }
         // An older plan may still name a datacenter that no longer exists.
-        driver.complete(alter, new SetReplication("sudden", BOTH.withReplicas("analytics", 1)));
-        assertThat(readReplication("sudden")).isEqualTo(BOTH);
+        driver.completeStep(replicationHandler, new SetReplication("sudden", BOTH_DATACENTERS.withReplicas("analytics", 1)));
+        assertThat(readReplication("sudden")).isEqualTo(BOTH_DATACENTERS);
     }
 
     /**
@@ -152,21 +152,21 @@ public final class GuardScenarios {
      * replicas, and the new strategy keeps the same node for all rows.
      */
     public void leaveSimpleStrategyWithoutARepair() {
-        change("CREATE KEYSPACE legacy WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
-        change("CREATE TABLE legacy.t (id int PRIMARY KEY)");
+        changeSchema("CREATE KEYSPACE legacy WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+        changeSchema("CREATE TABLE legacy.t (id int PRIMARY KEY)");
         IntStream.range(0, 50)
-                .forEach(id -> write(oldNode, "INSERT INTO legacy.t (id) VALUES (" + id + ")", ConsistencyLevel.ALL));
-        driver.complete(
-                alter,
+                .forEach(id -> executeWrite(oldNode, "INSERT INTO legacy.t (id) VALUES (" + id + ")", ConsistencyLevel.ALL));
+        driver.completeStep(
+                replicationHandler,
                 new SetReplication("legacy", new Replication(Replication.SIMPLE, Map.of("replication_factor", 2))));
-        assertThat(rig.ownIds("legacy.t", oldNode)).hasSizeLessThan(50);
-        ChangePlan plan = plan(
-                draft(new SetReplication("legacy", BOTH.withoutDatacenter(NEW))),
+        assertThat(rig.readLocalIds("legacy.t", oldNode)).hasSizeLessThan(50);
+        ChangePlan plan = buildPlan(
+                draft(new SetReplication("legacy", BOTH_DATACENTERS.withoutDatacenter(NEW))),
                 draft(new RepairKeyspace("legacy", List.of(OLD, NEW))));
 
-        poll(new Position(plan, 0, Direction.FORWARD), Outcome.Done.class::isInstance);
+        pollUntil(new Position(plan, 0, Direction.FORWARD), Outcome.Done.class::isInstance);
 
-        assertThat(rig.ids("legacy.t", oldNode, ConsistencyLevel.ALL)).hasSize(50);
+        assertThat(rig.readIds("legacy.t", oldNode, ConsistencyLevel.ALL)).hasSize(50);
     }
 
     /**
@@ -175,30 +175,30 @@ public final class GuardScenarios {
      */
     public void pauseTheDeliveryOfAHint() {
         createComparedKeyspace("carts");
-        Position undo = new Position(plan("carts"), 0, Direction.BACK);
-        invoke(newNode, "hints:type=HintsService", "pauseDispatch");
-        invoke(oldNode, "db:type=StorageService", "stopGossiping");
+        Position undo = new Position(buildPlan("carts"), 0, Direction.BACK);
+        invokeOperation(newNode, "hints:type=HintsService", "pauseDispatch");
+        invokeOperation(oldNode, "db:type=StorageService", "stopGossiping");
         awaitOldNode(false);
-        write(newNode, "INSERT INTO carts.t (id) VALUES (1)", ConsistencyLevel.LOCAL_QUORUM);
-        invoke(oldNode, "db:type=StorageService", "startGossiping");
+        executeWrite(newNode, "INSERT INTO carts.t (id) VALUES (1)", ConsistencyLevel.LOCAL_QUORUM);
+        invokeOperation(oldNode, "db:type=StorageService", "startGossiping");
         awaitOldNode(true);
 
         try {
-            assertThat(poll(undo, GuardScenarios::hasStopped).toString())
+            assertThat(pollUntil(undo, GuardScenarios::hasStopped).toString())
                     .contains("keyspace:carts@dc_new", "1 row of carts.t");
         } finally {
-            invoke(newNode, "hints:type=HintsService", "resumeDispatch");
+            invokeOperation(newNode, "hints:type=HintsService", "resumeDispatch");
         }
 
-        poll(undo, Outcome.Done.class::isInstance);
-        assertThat(rig.ids("carts.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(1);
+        pollUntil(undo, Outcome.Done.class::isInstance);
+        assertThat(rig.readIds("carts.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(1);
         await("a delivered hint is counted")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> NodeHintCounts.takeSnapshot(
-                                        rig.link(),
+                                        rig.clusterConnections(),
                                         List.of(newNode),
                                         Instant.now(),
-                                        rig.links().executor())
+                                        rig.connections().executor())
                                 .undelivered()
                                 .orElseThrow()
                                 .getOrDefault(NEW, 1L)
@@ -207,13 +207,13 @@ public final class GuardScenarios {
 
     private void awaitOldNode(boolean isUp) {
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> rig.link().storageService(newNode).liveNodes().contains(oldNode) == isUp);
+                .until(() -> rig.clusterConnections().storageService(newNode).liveNodes().contains(oldNode) == isUp);
     }
 
     private void createComparedKeyspace(String keyspace) {
-        change("CREATE KEYSPACE " + keyspace + REPLICATED);
-        change("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
-        driver.complete(clock.drive(comparisons), comparison(keyspace, false));
+        changeSchema("CREATE KEYSPACE " + keyspace + REPLICATION_CLAUSE);
+        changeSchema("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
+        driver.completeStep(clock.wrap(comparisonHandler), comparisonStep(keyspace, false));
     }
 
     /**
@@ -222,61 +222,61 @@ public final class GuardScenarios {
      */
     public void rollBackAfterTheOldNodeMissedWrites() {
         createComparedKeyspace("shop");
-        Position undo = new Position(plan("shop"), 0, Direction.BACK);
+        Position undo = new Position(buildPlan("shop"), 0, Direction.BACK);
         source.nodes().get(0).stop();
         awaitOldNode(false);
-        TestJmx.set(newNode, "StorageProxy", "HintedHandoffEnabled", false);
-        write(newNode, "INSERT INTO shop.t (id) VALUES (2)", ConsistencyLevel.LOCAL_QUORUM);
-        TestJmx.set(newNode, "StorageProxy", "HintedHandoffEnabled", true);
+        TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", false);
+        executeWrite(newNode, "INSERT INTO shop.t (id) VALUES (2)", ConsistencyLevel.LOCAL_QUORUM);
+        TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", true);
 
-        assertThat(listNames(poll(undo, GuardScenarios::hasStopped))).containsExactly("keyspace:shop@dc_new");
-        assertThat(listNames(poll(new Position(undo.plan(), 3, Direction.FORWARD), GuardScenarios::hasStopped)))
+        assertThat(listObjectionNames(pollUntil(undo, GuardScenarios::hasStopped))).containsExactly("keyspace:shop@dc_new");
+        assertThat(listObjectionNames(pollUntil(new Position(undo.plan(), 3, Direction.FORWARD), GuardScenarios::hasStopped)))
                 .containsExactly("node:" + oldNode);
-        assertThat(driver.until(alter, new SetReplication("shop", BOTH.withoutDatacenter(OLD)), GuardScenarios::hasStopped)
+        assertThat(driver.pollUntil(replicationHandler, new SetReplication("shop", BOTH_DATACENTERS.withoutDatacenter(OLD)), GuardScenarios::hasStopped)
                         .toString())
                 .as("a node that was shut down cleanly")
                 .contains("Start " + oldNode, "nodetool removenode");
 
         source.startNode(source.nodes().get(0));
         awaitOldNode(true);
-        assertThat(listNames(poll(undo, outcome -> outcome.toString().contains("1 row of shop.t"))))
+        assertThat(listObjectionNames(pollUntil(undo, outcome -> outcome.toString().contains("1 row of shop.t"))))
                 .containsExactly("keyspace:shop@dc_new");
-        assertThat(readReplication("shop")).isEqualTo(BOTH);
+        assertThat(readReplication("shop")).isEqualTo(BOTH_DATACENTERS);
 
-        driver.complete(new RepairKeyspaceHandler(rig.links()), new RepairKeyspace("shop", List.of(OLD, NEW)));
-        poll(undo, Outcome.Done.class::isInstance);
-        assertThat(readReplication("shop")).isEqualTo(BOTH.withoutDatacenter(NEW));
-        assertThat(rig.ids("shop.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(2);
+        driver.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("shop", List.of(OLD, NEW)));
+        pollUntil(undo, Outcome.Done.class::isInstance);
+        assertThat(readReplication("shop")).isEqualTo(BOTH_DATACENTERS.withoutDatacenter(NEW));
+        assertThat(rig.readIds("shop.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(2);
     }
 
     public void withdrawAnUnchangedKeyspace() {
         createComparedKeyspace("calm");
 
-        poll(new Position(plan("calm"), 3, Direction.FORWARD), Outcome.Done.class::isInstance);
+        pollUntil(new Position(buildPlan("calm"), 3, Direction.FORWARD), Outcome.Done.class::isInstance);
 
         assertThat(driver.notes().listMeasurements().toString())
                 .contains("still holds by the marks", "Hints on dc_old")
                 .doesNotContain("Compared again");
     }
 
-    private Outcome poll(Position position, Predicate<Outcome> until) {
+    private Outcome pollUntil(Position position, Predicate<Outcome> condition) {
         List<Step> steps = position.currentSteps();
-        return driver.until(
-                clock.drive(StepDriver.guarded(alter, position, guards)),
+        return driver.pollUntil(
+                clock.wrap(StepDriver.withGuards(replicationHandler, position, guards)),
                 (SetReplication) steps.get(steps.size() - 1),
-                until);
+                condition);
     }
 
-    private ChangePlan plan(String keyspace) {
-        return plan(
-                draft(new SetReplication(keyspace, BOTH)).undoneBy(new SetReplication(keyspace, BOTH.withoutDatacenter(NEW)), ""),
-                draft(comparison(keyspace, false)),
+    private ChangePlan buildPlan(String keyspace) {
+        return buildPlan(
+                draft(new SetReplication(keyspace, BOTH_DATACENTERS)).undoneBy(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(NEW)), ""),
+                draft(comparisonStep(keyspace, false)),
                 draft(new PointOfNoReturn("")),
-                draft(new SetReplication(keyspace, BOTH.withoutDatacenter(OLD))),
+                draft(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(OLD))),
                 draft(new DecommissionNode(oldNode, OLD, true)));
     }
 
-    private ChangePlan plan(StepDraft... steps) {
+    private ChangePlan buildPlan(StepDraft... steps) {
         return new ChangePlan(
                 "lab",
                 rig.cluster().name(),
@@ -291,33 +291,33 @@ public final class GuardScenarios {
         return StepDraft.of("test", step.tag(), step.tag(), step, Duration.ofSeconds(1));
     }
 
-    private static VerifyDatacenter comparison(String keyspace, boolean again) {
-        return new VerifyDatacenter(NEW, OLD, List.of(keyspace), Optional.empty(), Optional.of(again));
+    private static VerifyDatacenter comparisonStep(String keyspace, boolean isRecheck) {
+        return new VerifyDatacenter(NEW, OLD, List.of(keyspace), Optional.empty(), Optional.of(isRecheck));
     }
 
     private static boolean hasStopped(Outcome outcome) {
         return !(outcome instanceof Outcome.Waiting);
     }
 
-    private static List<String> listNames(Outcome outcome) {
+    private static List<String> listObjectionNames(Outcome outcome) {
         assertThat(outcome).isInstanceOf(Outcome.NeedsOperator.class);
         return StepObjections.listIn(outcome).stream().map(StepObjection::name).toList();
     }
 
     private Replication readReplication(String keyspace) {
-        return SchemaReader.readReplication(rig.link().connectToAnyNode(), keyspace).orElseThrow();
+        return SchemaReader.readReplication(rig.clusterConnections().connectToAnyNode(), keyspace).orElseThrow();
     }
 
-    private void change(String statement) {
-        rig.link().cqlNode(oldNode).executeSchemaChange(statement);
-        await().atMost(Duration.ofMinutes(3)).until(() -> rig.link()
+    private void changeSchema(String statement) {
+        rig.clusterConnections().cqlNode(oldNode).executeSchemaChange(statement);
+        await().atMost(Duration.ofMinutes(3)).until(() -> rig.clusterConnections()
                 .storageService(oldNode)
                 .schemaVersion()
-                .equals(rig.link().storageService(newNode).schemaVersion()));
+                .equals(rig.clusterConnections().storageService(newNode).schemaVersion()));
     }
 
-    private void write(String coordinator, String statement, ConsistencyLevel level) {
-        rig.link()
+    private void executeWrite(String coordinator, String statement, ConsistencyLevel level) {
+        rig.clusterConnections()
                 .cqlNode(coordinator)
                 .session()
                 .execute(SimpleStatement.newInstance(statement)
@@ -325,8 +325,8 @@ public final class GuardScenarios {
                         .setTimeout(Duration.ofMinutes(1)));
     }
 
-    private void invoke(String node, String bean, String operation) {
-        rig.link()
+    private void invokeOperation(String node, String bean, String operation) {
+        rig.clusterConnections()
                 .jmxNode(node)
                 .call(beans -> String.valueOf(beans.invoke(
                         StorageService.toObjectName("org.apache.cassandra." + bean), operation, new Object[0], new String[0])));

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.guards;
 
 import io.convoy.base.RunId;
-import io.convoy.cassandra.marks.HeldMarks;
+import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
 import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.marks.ComparisonBaselines;
 import io.convoy.cassandra.marks.RepairBaseline;
@@ -41,15 +41,15 @@ final class SimulatedCassandra implements GuardClusterAccess {
     final Map<String, Replication> keyspaces = new TreeMap<>();
     final List<Node> nodes = new ArrayList<>();
     final List<Write> writes = new ArrayList<>();
-    final ComparisonBaselines marks = new HeldMarks();
+    final ComparisonBaselines baselines = new InMemoryComparisonBaselines();
     int furthestStep;
     private final Map<Step, HintLossSnapshot> begunProofs = new HashMap<>();
 
     static final class Node {
         final Peer peer;
-        final Map<String, Long> abandoned = new HashMap<>();
-        final Map<String, Long> coordinated = new HashMap<>();
-        long started;
+        final Map<String, Long> abandonedHints = new HashMap<>();
+        final Map<String, Long> coordinatedWrites = new HashMap<>();
+        long restartCount;
         long hintsWritten;
         long hintsDelivered;
         boolean isUp = true;
@@ -62,11 +62,11 @@ final class SimulatedCassandra implements GuardClusterAccess {
         }
 
         void restart() {
-            started++;
+            restartCount++;
             hintsWritten = 0;
             hintsDelivered = 0;
-            abandoned.clear();
-            coordinated.clear();
+            abandonedHints.clear();
+            coordinatedWrites.clear();
             isUp = true;
         }
     }
@@ -95,7 +95,7 @@ final class SimulatedCassandra implements GuardClusterAccess {
                 .toList();
     }
 
-    List<String> listReplicating(String keyspace) {
+    List<String> listReplicatingDatacenters(String keyspace) {
         return nodes.stream()
                 .filter(node -> !node.isDeleted)
                 .map(node -> node.peer.datacenter())
@@ -112,22 +112,22 @@ final class SimulatedCassandra implements GuardClusterAccess {
     Write write(String keyspace, Node coordinator) {
         Write write = new Write(keyspace, coordinator);
         write.holders.add(coordinator.peer.datacenter());
-        coordinator.coordinated.merge(HintLossSnapshot.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
+        coordinator.coordinatedWrites.merge(HintLossSnapshot.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
         writes.add(write);
         return write;
     }
 
-    void alter(String keyspace, Replication next, boolean movesReplicas) {
-        Replication before = replication(keyspace);
-        keyspaces.put(keyspace, next);
+    void alterReplication(String keyspace, Replication newReplication, boolean movesReplicas) {
+        Replication oldReplication = replication(keyspace);
+        keyspaces.put(keyspace, newReplication);
         for (Write write : listWrites(keyspace)) {
-            if (!before.isPerDatacenter() && movesReplicas && write.isUnrepaired) {
+            if (!oldReplication.isPerDatacenter() && movesReplicas && write.isUnrepaired) {
                 write.holders.clear();
                 write.lostWith = Replication.SIMPLE;
-            } else if (before.isPerDatacenter() && next.isPerDatacenter()) {
+            } else if (oldReplication.isPerDatacenter() && newReplication.isPerDatacenter()) {
                 List.copyOf(write.holders).stream()
-                        .filter(holder -> next.replicasIn(holder) == 0)
-                        .forEach(holder -> drop(write, holder));
+                        .filter(holder -> newReplication.replicasIn(holder) == 0)
+                        .forEach(holder -> dropCopy(write, holder));
             }
         }
     }
@@ -137,10 +137,10 @@ final class SimulatedCassandra implements GuardClusterAccess {
             node.isUp = false;
             node.isDeleted = true;
         });
-        writes.forEach(write -> drop(write, datacenter));
+        writes.forEach(write -> dropCopy(write, datacenter));
     }
 
-    private static void drop(Write write, String datacenter) {
+    private static void dropCopy(Write write, String datacenter) {
         if (write.holders.remove(datacenter) && write.holders.isEmpty()) {
             write.lostWith = datacenter;
         }
@@ -153,11 +153,11 @@ final class SimulatedCassandra implements GuardClusterAccess {
     }
 
     /** Copies the keyspace's writes between the given datacenters, as far as they replicate the keyspace. */
-    void copy(String keyspace, Collection<String> datacenters) {
+    void copyWrites(String keyspace, Collection<String> datacenters) {
         for (Write write : listWrites(keyspace)) {
             write.isUnrepaired = false;
             if (!Collections.disjoint(write.holders, datacenters)) {
-                listReplicating(keyspace).stream().filter(datacenters::contains).forEach(write.holders::add);
+                listReplicatingDatacenters(keyspace).stream().filter(datacenters::contains).forEach(write.holders::add);
             }
         }
     }
@@ -165,7 +165,7 @@ final class SimulatedCassandra implements GuardClusterAccess {
     void deliverHints() {
         for (Write write : writes) {
             if (write.coordinator.isUp && !write.holders.isEmpty()) {
-                listReplicating(write.keyspace).stream()
+                listReplicatingDatacenters(write.keyspace).stream()
                         .filter(write.hintedFor::contains)
                         .forEach(write.holders::add);
                 write.coordinator.hintsDelivered += write.hintedFor.size();
@@ -194,23 +194,23 @@ final class SimulatedCassandra implements GuardClusterAccess {
     @Override
     public Map<String, NodeHints> readHints(Cluster cluster, String datacenter, List<String> addresses) {
         Map<String, NodeHints> hints = new TreeMap<>();
-        for (Node node : listLive(addresses)) {
-            Set<String> pending = new TreeSet<>();
+        for (Node node : listLiveNodes(addresses)) {
+            Set<String> pendingReplicas = new TreeSet<>();
             for (Write write : writes.stream()
-                    .filter(each -> each.coordinator.equals(node))
+                    .filter(candidate -> candidate.coordinator.equals(node))
                     .toList()) {
                 if (write.isHintListed) {
                     write.hintedFor.forEach(
-                            other -> listNodes(other).forEach(replica -> pending.add(replica.peer.address())));
+                            hintedDatacenter -> listNodes(hintedDatacenter).forEach(replica -> pendingReplicas.add(replica.peer.address())));
                 }
                 write.isHintListed = true;
             }
-            hints.put(node.peer.address(), new NodeHints(pending, node.hintsWritten));
+            hints.put(node.peer.address(), new NodeHints(pendingReplicas, node.hintsWritten));
         }
         return hints;
     }
 
-    private List<Node> listLive(List<String> addresses) {
+    private List<Node> listLiveNodes(List<String> addresses) {
         return nodes.stream()
                 .filter(node -> node.isUp && addresses.contains(node.peer.address()))
                 .toList();
@@ -218,23 +218,23 @@ final class SimulatedCassandra implements GuardClusterAccess {
 
     @Override
     public HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now) {
-        Map<String, Long> started = new HashMap<>();
-        Map<String, Long> undelivered = new HashMap<>();
-        Map<String, Long> abandoned = new HashMap<>();
-        Map<String, Long> coordinated = new HashMap<>();
-        for (Node node : listLive(addresses)) {
-            started.put(node.peer.hostId(), node.started);
-            undelivered.merge(node.peer.datacenter(), node.hintsWritten - node.hintsDelivered, Long::sum);
-            node.abandoned.forEach((address, count) -> abandoned.merge(address, count, Long::sum));
-            node.coordinated.forEach((key, count) -> coordinated.merge(key, count, Long::sum));
+        Map<String, Long> restartsByHost = new HashMap<>();
+        Map<String, Long> undeliveredHints = new HashMap<>();
+        Map<String, Long> abandonedHints = new HashMap<>();
+        Map<String, Long> coordinatedWrites = new HashMap<>();
+        for (Node node : listLiveNodes(addresses)) {
+            restartsByHost.put(node.peer.hostId(), node.restartCount);
+            undeliveredHints.merge(node.peer.datacenter(), node.hintsWritten - node.hintsDelivered, Long::sum);
+            node.abandonedHints.forEach((address, count) -> abandonedHints.merge(address, count, Long::sum));
+            node.coordinatedWrites.forEach((key, count) -> coordinatedWrites.merge(key, count, Long::sum));
         }
         return new HintLossSnapshot(
                 now,
-                started,
-                abandoned,
-                started.size() == addresses.size(),
-                Optional.of(coordinated),
-                Optional.of(undelivered));
+                restartsByHost,
+                abandonedHints,
+                restartsByHost.size() == addresses.size(),
+                Optional.of(coordinatedWrites),
+                Optional.of(undeliveredHints));
     }
 
     @Override
@@ -247,15 +247,15 @@ final class SimulatedCassandra implements GuardClusterAccess {
      */
     @Override
     public Outcome pollComparison(VerifyDatacenter step, StepContext context) {
-        HintLossSnapshot begun = begunProofs.remove(step);
-        if (begun != null) {
-            marks.saveBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), begun);
+        HintLossSnapshot baseline = begunProofs.remove(step);
+        if (baseline != null) {
+            baselines.saveBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), baseline);
             return Outcome.done("equal");
         }
         boolean differs = step.keyspaces().stream()
                 .flatMap(keyspace -> listWrites(keyspace).stream())
                 .anyMatch(write -> write.holders.contains(step.source()) != write.holders.contains(step.datacenter()));
-        return differs ? Outcome.retry("rows differ") : begin(step, List.of(step.source(), step.datacenter()), context);
+        return differs ? Outcome.retry("rows differ") : beginProof(step, List.of(step.source(), step.datacenter()), context);
     }
 
     @Override
@@ -264,15 +264,15 @@ final class SimulatedCassandra implements GuardClusterAccess {
             RepairBaseline.recordCompletion(context.notes(), step.keyspace());
             return Outcome.done("repaired");
         }
-        Outcome outcome = begin(step, step.datacenters(), context);
-        Optional.ofNullable(begunProofs.get(step)).ifPresent(mark -> {
-            RepairBaseline.recordStart(context.notes(), step.keyspace(), mark);
-            copy(step.keyspace(), step.datacenters());
+        Outcome outcome = beginProof(step, step.datacenters(), context);
+        Optional.ofNullable(begunProofs.get(step)).ifPresent(snapshot -> {
+            RepairBaseline.recordStart(context.notes(), step.keyspace(), snapshot);
+            copyWrites(step.keyspace(), step.datacenters());
         });
         return outcome;
     }
 
-    private Outcome begin(Step step, List<String> datacenters, StepContext context) {
+    private Outcome beginProof(Step step, List<String> datacenters, StepContext context) {
         if (datacenters.stream()
                 .flatMap(datacenter -> listNodes(datacenter).stream())
                 .anyMatch(node -> !node.isUp)) {

@@ -42,12 +42,12 @@ class AccessErrorsTest {
 
     @BeforeAll
     static void makeCertificates() {
-        STORES.make("node", List.of("127.0.0.1"))
-                .makeExpired("expired", "127.0.0.1")
-                .make("elsewhere", List.of("10.9.9.9"))
-                .make("convoy", List.of("127.0.0.1"))
-                .believe("all", "node", "expired", "elsewhere")
-                .believe("nobody-here", "convoy");
+        STORES.createSelfSigned("node", List.of("127.0.0.1"))
+                .createExpired("expired", "127.0.0.1")
+                .createSelfSigned("elsewhere", List.of("10.9.9.9"))
+                .createSelfSigned("convoy", List.of("127.0.0.1"))
+                .createTrustStore("all", "node", "expired", "elsewhere")
+                .createTrustStore("nobody-here", "convoy");
     }
 
     @AfterAll
@@ -137,18 +137,18 @@ class AccessErrorsTest {
     }
 
     private static void assertToldOfBoth(Endpoint endpoint, Optional<Tls> tls, String words) {
-        ClusterConnections link = LINKS.forCluster(cluster(endpoint, tls));
+        ClusterConnections clusterConnections = LINKS.forCluster(cluster(endpoint, tls));
 
-        assertThat(catchThrowable(link::connectToAnyNode))
+        assertThat(catchThrowable(clusterConnections::connectToAnyNode))
                 .hasMessageContaining("CQL of " + endpoint)
                 .hasMessageContaining(words);
-        assertThat(catchThrowable(() -> link.storageService(endpoint.host()).operationMode()))
+        assertThat(catchThrowable(() -> clusterConnections.storageService(endpoint.host()).operationMode()))
                 .hasMessageContaining("JMX of " + endpoint.host())
                 .hasMessageContaining(words);
     }
 
     private static Cluster cluster(Endpoint endpoint, Optional<Tls> tls) {
-        Cluster any = TestClusters.moving("orders");
+        Cluster any = TestClusters.withTargetDatacenter("orders");
         Access access = new Access(
                 List.of(endpoint),
                 Optional.empty(),

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.link;
 
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -12,18 +12,18 @@ import java.util.stream.Stream;
 public final class DamagedFile implements AutoCloseable {
 
     private final Path file;
-    private final long at;
+    private final long offset;
 
     private DamagedFile(Path file) {
         this.file = file;
-        this.at = file.toFile().length() / 2;
-        change();
+        this.offset = file.toFile().length() / 2;
+        toggleByte();
     }
 
     /** Corrupts the keyspace's first data file on the given node. */
-    public static DamagedFile of(MoveRig rig, String address, String keyspace) {
-        Path data = Path.of(rig.link().storageService(address).dataDirectories().get(0)).resolve(keyspace);
-        try (Stream<Path> files = Files.walk(data)) {
+    public static DamagedFile damageFirstFile(CassandraRig rig, String address, String keyspace) {
+        Path keyspaceDirectory = Path.of(rig.clusterConnections().storageService(address).dataDirectories().get(0)).resolve(keyspace);
+        try (Stream<Path> files = Files.walk(keyspaceDirectory)) {
             return new DamagedFile(files.filter(path -> path.toString().endsWith("-Data.db"))
                     .sorted()
                     .findFirst()
@@ -38,12 +38,12 @@ public final class DamagedFile implements AutoCloseable {
     }
 
     /** Flips bits of one byte. A second call restores the original value. */
-    private void change() {
+    private void toggleByte() {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
-            bytes.seek(at);
-            int before = bytes.read();
-            bytes.seek(at);
-            bytes.write(before ^ 0x55);
+            bytes.seek(offset);
+            int originalByte = bytes.read();
+            bytes.seek(offset);
+            bytes.write(originalByte ^ 0x55);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -51,6 +51,6 @@ public final class DamagedFile implements AutoCloseable {
 
     @Override
     public void close() {
-        change();
+        toggleByte();
     }
 }

@@ -39,29 +39,29 @@ class HostileCassandraTest {
     }
 
     @ParameterizedTest
-    @EnumSource(HostileServer.Manner.class)
-    void noCqlIsReadThere(HostileServer.Manner manner) {
+    @EnumSource(HostileServer.Behaviour.class)
+    void noCqlIsReadThere(HostileServer.Behaviour manner) {
         try (HostileServer server = new HostileServer(manner);
-                ClusterConnections link = connections.openForDiscovery(cluster(server.port()))) {
+                ClusterConnections clusterConnections = connections.openForDiscovery(cluster(server.port()))) {
             Endpoint there = new Endpoint("127.0.0.1", server.port());
             assertTimeoutPreemptively(
-                    SOON, () -> assertThatThrownBy(() -> link.cqlNode(there)).isInstanceOf(UnreachableException.class));
+                    SOON, () -> assertThatThrownBy(() -> clusterConnections.cqlNode(there)).isInstanceOf(UnreachableException.class));
         }
     }
 
     @ParameterizedTest
-    @EnumSource(HostileServer.Manner.class)
-    void noJmxIsReadThere(HostileServer.Manner manner) {
+    @EnumSource(HostileServer.Behaviour.class)
+    void noJmxIsReadThere(HostileServer.Behaviour manner) {
         try (HostileServer server = new HostileServer(manner);
-                ClusterConnections link = connections.openForDiscovery(cluster(server.port()))) {
-            JmxNode node = link.jmxNode("127.0.0.1");
+                ClusterConnections clusterConnections = connections.openForDiscovery(cluster(server.port()))) {
+            JmxNode node = clusterConnections.jmxNode("127.0.0.1");
             assertTimeoutPreemptively(SOON, () -> assertThatThrownBy(() -> node.call(beans -> beans.getMBeanCount()))
                     .isInstanceOf(UnreachableException.class));
         }
     }
 
     private static CassandraCluster cluster(int port) {
-        Cluster any = TestClusters.moving("orders");
+        Cluster any = TestClusters.withTargetDatacenter("orders");
         Access access = new Access(
                 List.of(new Endpoint("127.0.0.1", port)),
                 Optional.empty(),

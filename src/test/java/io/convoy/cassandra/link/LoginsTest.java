@@ -53,7 +53,7 @@ class LoginsTest {
     }
 
     private static CassandraCluster cluster(Optional<SecretReference> credentials) {
-        Cluster any = TestClusters.moving("orders");
+        Cluster any = TestClusters.withTargetDatacenter("orders");
         Access access = new Access(List.of(new Endpoint("127.0.0.1", 1)), credentials, Optional.empty());
         return new CassandraCluster(any.profile(), any.datacenters(), Optional.of(access), Optional.empty());
     }

@@ -3,7 +3,7 @@ package io.convoy.cassandra.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.servers.CassandraJmxOperations;
 import java.io.IOException;
@@ -17,31 +17,31 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /** Does what {@code nodetool rebuild} does: it streams each range from one source and does not freeze the schema. */
-public record PlainRebuild(MoveRig rig, String keyspace) {
+public record PlainRebuild(CassandraRig rig, String keyspace) {
 
     /** Rebuilds one node from the replicas in its own rack, and waits for the end. */
-    public void run(String address) {
+    public void rebuildNode(String address) {
         new CassandraJmxOperations(address)
-                .withStaticReplicaOrder(() -> rig.link().jmxNode(address).call(this::call));
+                .withStaticReplicaOrder(() -> rig.clusterConnections().jmxNode(address).call(this::invokeRebuild));
     }
 
     /** Starts a rebuild on one node, and returns while the node is streaming. */
-    public Future<Optional<String>> begin(String address) {
+    public Future<Optional<String>> startRebuild(String address) {
         return new CassandraJmxOperations(address).withStaticReplicaOrder(() -> awaitStreaming(address));
     }
 
     private Future<Optional<String>> awaitStreaming(String address) {
-        Future<Optional<String>> end = rig.link().jmxNode(address).startOperation(this::call);
+        Future<Optional<String>> result = rig.clusterConnections().jmxNode(address).startOperation(this::invokeRebuild);
         RebuildStreams streams = new RebuildStreams(rig, address);
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> end.isDone() || streams.running().isPresent());
-        assertThat(end)
-                .as(() -> "a rebuild that streams; it ended with " + ended(end))
+                .until(() -> result.isDone() || streams.findRunning().isPresent());
+        assertThat(result)
+                .as(() -> "a rebuild that streams; it ended with " + describeResult(result))
                 .isNotDone();
-        return end;
+        return result;
     }
 
-    private Object call(MBeanServerConnection beans) throws IOException, JMException {
+    private Object invokeRebuild(MBeanServerConnection beans) throws IOException, JMException {
         return beans.invoke(
                 new ObjectName("org.apache.cassandra.db:type=StorageService"),
                 "rebuild",
@@ -49,9 +49,9 @@ public record PlainRebuild(MoveRig rig, String keyspace) {
                 Collections.nCopies(4, String.class.getName()).toArray(String[]::new));
     }
 
-    private static String ended(Future<Optional<String>> end) {
+    private static String describeResult(Future<Optional<String>> result) {
         try {
-            return end.get().orElse("success");
+            return result.get().orElse("success");
         } catch (InterruptedException | ExecutionException e) {
             return e.toString();
         }

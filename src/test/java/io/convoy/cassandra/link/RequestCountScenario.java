@@ -8,7 +8,7 @@ import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.cassandra.model.CrossDatacenterLevel;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.RequestCounts;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.ring.TopologyObserver;
 import java.time.Duration;
 import java.util.Arrays;
@@ -21,10 +21,10 @@ public final class RequestCountScenario {
 
     private static final KnownTools REAPER = new KnownTools(List.of(), List.of("reaper_db"));
 
-    private final MoveRig rig;
+    private final CassandraRig rig;
     private final String address;
 
-    public RequestCountScenario(MoveRig rig, String address) {
+    public RequestCountScenario(CassandraRig rig, String address) {
         this.rig = rig;
         this.address = address;
     }
@@ -36,57 +36,57 @@ public final class RequestCountScenario {
      */
     public void run(int replicas) {
         for (String keyspace : List.of("reaper_db", "locks")) {
-            rig.link()
+            rig.clusterConnections()
                     .cqlNode(address)
                     .executeSchemaChange("CREATE KEYSPACE " + keyspace
                             + " WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': " + replicas + "}");
-            rig.link().cqlNode(address).executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
+            rig.clusterConnections().cqlNode(address).executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
         }
 
-        assertThat(levels(during(() -> new TopologyObserver(rig.links()).observe(rig.cluster()))))
+        assertThat(listUsedLevels(measureUsage(() -> new TopologyObserver(rig.connections()).observe(rig.cluster()))))
                 .as("Convoy's own reads")
                 .isEmpty();
 
-        ClientConsistencyUsage reaper = during(() -> {
+        ClientConsistencyUsage reaperUsage = measureUsage(() -> {
             execute(
                     "INSERT INTO reaper_db.t (id) VALUES (1) IF NOT EXISTS",
                     ConsistencyLevel.QUORUM,
                     ConsistencyLevel.SERIAL);
             execute("SELECT * FROM reaper_db.t WHERE id = 1", ConsistencyLevel.QUORUM, ConsistencyLevel.SERIAL);
         });
-        assertThat(levels(reaper)).contains(CrossDatacenterLevel.SERIAL);
-        assertThat(levels(reaper.excludingTools(REAPER))).isEmpty();
+        assertThat(listUsedLevels(reaperUsage)).contains(CrossDatacenterLevel.SERIAL);
+        assertThat(listUsedLevels(reaperUsage.excludingTools(REAPER))).isEmpty();
         assertThat(Stream.of(CrossDatacenterLevel.QUORUM, CrossDatacenterLevel.SERIAL, CrossDatacenterLevel.ALL))
-                .noneMatch(reaper.excludingTools(REAPER)::wasUsed);
-        assertThat(reaper.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
+                .noneMatch(reaperUsage.excludingTools(REAPER)::wasUsed);
+        assertThat(reaperUsage.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
 
-        ClientConsistencyUsage lock = during(() -> execute(
+        ClientConsistencyUsage lockUsage = measureUsage(() -> execute(
                 "INSERT INTO locks.t (id) VALUES (1) IF NOT EXISTS",
                 ConsistencyLevel.LOCAL_QUORUM,
                 ConsistencyLevel.LOCAL_SERIAL));
-        assertThat(levels(lock)).isEmpty();
-        assertThat(lock.excludingTools(REAPER).transactionKeyspaces()).containsExactly("locks");
+        assertThat(listUsedLevels(lockUsage)).isEmpty();
+        assertThat(lockUsage.excludingTools(REAPER).transactionKeyspaces()).containsExactly("locks");
 
-        ClientConsistencyUsage quorum = during(
+        ClientConsistencyUsage quorumUsage = measureUsage(
                 () -> execute("INSERT INTO locks.t (id) VALUES (2)", ConsistencyLevel.QUORUM, ConsistencyLevel.SERIAL));
-        assertThat(levels(quorum.excludingTools(REAPER))).containsExactly(CrossDatacenterLevel.QUORUM);
+        assertThat(listUsedLevels(quorumUsage.excludingTools(REAPER))).containsExactly(CrossDatacenterLevel.QUORUM);
     }
 
-    private ClientConsistencyUsage during(Runnable requests) {
-        Map<String, RequestCounts> before = read();
+    private ClientConsistencyUsage measureUsage(Runnable requests) {
+        Map<String, RequestCounts> countsBefore = readRequestCounts();
         requests.run();
-        return ClientConsistencyUsage.between(before, read(), Duration.ofMinutes(1));
+        return ClientConsistencyUsage.between(countsBefore, readRequestCounts(), Duration.ofMinutes(1));
     }
 
-    private Map<String, RequestCounts> read() {
+    private Map<String, RequestCounts> readRequestCounts() {
         return Map.of(
                 address,
                 RequestMetrics.readCounts(
-                        rig.link().jmxNode(address), new NodeLocalTables(rig.link().cqlNode(address))));
+                        rig.clusterConnections().jmxNode(address), new NodeLocalTables(rig.clusterConnections().cqlNode(address))));
     }
 
     private void execute(String query, ConsistencyLevel level, ConsistencyLevel serial) {
-        rig.link()
+        rig.clusterConnections()
                 .cqlNode(address)
                 .session()
                 .execute(SimpleStatement.newInstance(query)
@@ -95,9 +95,9 @@ public final class RequestCountScenario {
                         .setTimeout(Duration.ofMinutes(1)));
     }
 
-    private static List<CrossDatacenterLevel> levels(ClientConsistencyUsage habits) {
+    private static List<CrossDatacenterLevel> listUsedLevels(ClientConsistencyUsage clientUsage) {
         return Arrays.stream(CrossDatacenterLevel.values())
-                .filter(level -> !habits.requestsPerMinute(level).isEmpty())
+                .filter(level -> !clientUsage.requestsPerMinute(level).isEmpty())
                 .toList();
     }
 }

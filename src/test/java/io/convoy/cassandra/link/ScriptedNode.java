@@ -25,37 +25,37 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
 
     private static final Endpoint ENDPOINT = new Endpoint("10.0.0.7", 9042);
 
-    public NodeLocalTables views() {
-        CqlSession session = as(CqlSession.class, statement -> rows((SimpleStatement) statement));
-        Function<Login, CqlNode> nobody = login -> {
+    public NodeLocalTables localTables() {
+        CqlSession session = createStub(CqlSession.class, statement -> queryRows((SimpleStatement) statement));
+        Function<Login, CqlNode> failingLogin = login -> {
             throw new UnreachableException("nobody else");
         };
-        return new NodeLocalTables(new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, nobody));
+        return new NodeLocalTables(new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, failingLogin));
     }
 
     public StorageService jmx() {
-        HostSockets nowhere = port -> {
+        HostSockets failingSockets = port -> {
             throw new IOException("no JMX");
         };
         TlsContexts contexts = new TlsContexts(reference -> Optional.empty());
-        NodeSockets sockets = new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), nowhere, contexts);
+        NodeSockets sockets = new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), failingSockets, contexts);
         JmxNode.JmxTarget target = new JmxNode.JmxTarget(ENDPOINT.host(), sockets, Optional.empty());
         return new StorageService(new JmxNode(target, threads, Timeouts.DEFAULT));
     }
 
-    private ResultSet rows(SimpleStatement statement) {
+    private ResultSet queryRows(SimpleStatement statement) {
         List<Row> rows = tables.apply(statement.getQuery()).stream()
-                .map(row -> as(Row.class, column -> row.getOrDefault(String.valueOf(column), "")))
+                .map(row -> createStub(Row.class, column -> row.getOrDefault(String.valueOf(column), "")))
                 .toList();
-        return as(ResultSet.class, ignored -> rows);
+        return createStub(ResultSet.class, ignored -> rows);
     }
 
-    private interface Answers {
-        Object to(Object argument);
+    private interface StubBehavior {
+        Object respondTo(Object argument);
     }
 
-    private static <T> T as(Class<T> type, Answers answers) {
-        InvocationHandler handler = (proxy, method, arguments) -> answers.to(arguments == null ? "" : arguments[0]);
+    private static <T> T createStub(Class<T> type, StubBehavior behavior) {
+        InvocationHandler handler = (proxy, method, arguments) -> behavior.respondTo(arguments == null ? "" : arguments[0]);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

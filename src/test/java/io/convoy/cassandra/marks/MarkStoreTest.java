@@ -23,7 +23,7 @@ class MarkStoreTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
     @Inject
-    ComparisonBaselines marks;
+    ComparisonBaselines baselines;
 
     @Inject
     Leases leases;
@@ -39,12 +39,12 @@ class MarkStoreTest {
                 Optional.of(Map.of("old/shop", 7L)),
                 Optional.of(Map.of("old", 2L)));
 
-        marks.saveBaseline(CLUSTER, "new", Set.of("shop", "billing"), late);
-        marks.saveBaseline(CLUSTER, "new", Set.of("shop"), early);
+        baselines.saveBaseline(CLUSTER, "new", Set.of("shop", "billing"), late);
+        baselines.saveBaseline(CLUSTER, "new", Set.of("shop"), early);
 
-        assertThat(marks.findOldestBaseline(CLUSTER, "new", Set.of("shop", "billing"))).hasValue(early);
-        assertThat(marks.findOldestBaseline(CLUSTER, "new", Set.of("billing"))).hasValue(late);
-        assertThat(marks.findOldestBaseline(CLUSTER, "new", Set.of("billing", "other"))).isEmpty();
+        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("shop", "billing"))).hasValue(early);
+        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("billing"))).hasValue(late);
+        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("billing", "other"))).isEmpty();
     }
 
     @Test

@@ -10,23 +10,23 @@ class AllowanceTest {
 
     @Test
     void clientsThatAreServedAsUsualAllowOneThingMoreAtATimeUpToEight() {
-        AdaptiveConcurrencyLimit allowance = AdaptiveConcurrencyLimit.INITIAL;
+        AdaptiveConcurrencyLimit concurrencyLimit = AdaptiveConcurrencyLimit.INITIAL;
         for (int look = 0; look < 10; look++) {
-            allowance = allowance.adjustToLatency(USUAL, taking(6));
+            concurrencyLimit = concurrencyLimit.adjustToLatency(USUAL, taking(6));
         }
 
-        assertThat(allowance).isEqualTo(new AdaptiveConcurrencyLimit(8, false));
+        assertThat(concurrencyLimit).isEqualTo(new AdaptiveConcurrencyLimit(8, false));
     }
 
     @Test
     void clientsThatWaitHalveTheWorkAndNeverEndIt() {
-        AdaptiveConcurrencyLimit allowance = new AdaptiveConcurrencyLimit(8, false);
+        AdaptiveConcurrencyLimit concurrencyLimit = new AdaptiveConcurrencyLimit(8, false);
 
-        allowance = allowance.adjustToLatency(USUAL, taking(60));
-        assertThat(allowance).isEqualTo(new AdaptiveConcurrencyLimit(4, true));
+        concurrencyLimit = concurrencyLimit.adjustToLatency(USUAL, taking(60));
+        assertThat(concurrencyLimit).isEqualTo(new AdaptiveConcurrencyLimit(4, true));
 
-        allowance = allowance.adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60));
-        assertThat(allowance).isEqualTo(new AdaptiveConcurrencyLimit(1, true));
+        concurrencyLimit = concurrencyLimit.adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60));
+        assertThat(concurrencyLimit).isEqualTo(new AdaptiveConcurrencyLimit(1, true));
     }
 
     @Test

@@ -14,22 +14,22 @@ class ClientHabitsTest {
 
     @Test
     void onlyWhatCameBetweenTwoSamplesCounts() {
-        ClientConsistencyUsage habits = between(Map.of("Read-QUORUM", 1_000L), Map.of("Read-QUORUM", 1_005L, "Write-QUORUM", 1L));
+        ClientConsistencyUsage clientUsage = between(Map.of("Read-QUORUM", 1_000L), Map.of("Read-QUORUM", 1_005L, "Write-QUORUM", 1L));
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 12L));
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 12L));
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
     }
 
     @Test
     void aNodeThatWasRestartedBeginsAtZero() {
-        ClientConsistencyUsage habits = between(Map.of("Write-ALL", 1_000L), Map.of("Write-ALL", 2L));
+        ClientConsistencyUsage clientUsage = between(Map.of("Write-ALL", 1_000L), Map.of("Write-ALL", 2L));
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.ALL)).containsExactly(Map.entry("n1", 4L));
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.ALL)).containsExactly(Map.entry("n1", 4L));
     }
 
     @Test
     void whatCassandraItselfAsksIsNoClients() {
-        ClientConsistencyUsage habits = between(
+        ClientConsistencyUsage clientUsage = between(
                 Map.of(),
                 Map.of(
                         "Read-QUORUM",
@@ -52,7 +52,7 @@ class ClientHabitsTest {
                         2L));
 
         for (CrossDatacenterLevel level : CrossDatacenterLevel.values()) {
-            assertThat(habits.requestsPerMinute(level)).isEmpty();
+            assertThat(clientUsage.requestsPerMinute(level)).isEmpty();
         }
     }
 
@@ -72,7 +72,7 @@ class ClientHabitsTest {
 
     @Test
     void reaperAtQuorumAndSerialIsNoClient() {
-        ClientConsistencyUsage habits = between(
+        ClientConsistencyUsage clientUsage = between(
                 Map.of(),
                 Map.of(
                         "Read-QUORUM",
@@ -86,26 +86,26 @@ class ClientHabitsTest {
                         "Prepare/reaper_db",
                         4L));
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.SERIAL)).isNotEmpty();
-        assertThat(habits.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).isEmpty();
-        assertThat(habits.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
-        assertThat(habits.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.SERIAL)).isNotEmpty();
+        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).isEmpty();
+        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
+        assertThat(clientUsage.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
     }
 
     @Test
     void anApplicationAtSerialIsSeenBesideReaper() {
-        ClientConsistencyUsage habits =
+        ClientConsistencyUsage clientUsage =
                 between(Map.of(), Map.of("Write-SERIAL", 50L, "Prepare/reaper_db", 4L, "Prepare/shop", 46L));
 
-        assertThat(habits.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).containsExactly(Map.entry("n1", 92L));
+        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).containsExactly(Map.entry("n1", 92L));
     }
 
     @Test
     void lookupsOfOrdinaryRolesDoNotHideASlowClientAtQuorum() {
-        ClientConsistencyUsage habits =
+        ClientConsistencyUsage clientUsage =
                 between(Map.of(), Map.of("Read-QUORUM", 2L, "Read/system_auth", 45L, RequestCounts.ROLE_READS, 15L));
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 4L));
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 4L));
     }
 
     @Test
@@ -132,11 +132,11 @@ class ClientHabitsTest {
     @Test
     void aJobOutsideTheSamplesShowsInTheCountsSinceTheStart() {
         Map<String, Long> counts = Map.of("Write-ALL", 3L, "Read-QUORUM", 900L, RequestCounts.ROLE_READS, 900L);
-        ClientConsistencyUsage habits = between(counts, counts);
+        ClientConsistencyUsage clientUsage = between(counts, counts);
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
-        assertThat(habits.wasUsed(CrossDatacenterLevel.ALL)).isTrue();
-        assertThat(habits.wasUsed(CrossDatacenterLevel.QUORUM))
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
+        assertThat(clientUsage.wasUsed(CrossDatacenterLevel.ALL)).isTrue();
+        assertThat(clientUsage.wasUsed(CrossDatacenterLevel.QUORUM))
                 .as("the default role's long session")
                 .isFalse();
     }
@@ -150,19 +150,19 @@ class ClientHabitsTest {
 
     @Test
     void aDroppedTableIsNoRestart() {
-        ClientConsistencyUsage habits = between(
+        ClientConsistencyUsage clientUsage = between(
                 Map.of("Read-QUORUM", 90L, "Read/scratch", 50L), Map.of("Read-QUORUM", 90L, "Read/scratch", 1L));
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
     }
 
     @Test
     void aNodeThatIsNewInTheSecondSampleSaysNothingYet() {
-        ClientConsistencyUsage habits = ClientConsistencyUsage.between(
+        ClientConsistencyUsage clientUsage = ClientConsistencyUsage.between(
                 Map.of(), Map.of("n2", new RequestCounts(Map.of("Read-QUORUM", 50L))), HALF_A_MINUTE);
 
-        assertThat(habits.requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
-        assertThat(habits.recentCounts()).isEmpty();
+        assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
+        assertThat(clientUsage.recentCounts()).isEmpty();
     }
 
     private static ClientConsistencyUsage between(Map<String, Long> earlier, Map<String, Long> now) {

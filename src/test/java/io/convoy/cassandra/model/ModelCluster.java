@@ -22,7 +22,7 @@ public final class ModelCluster {
     public static ModelCluster of(Topology topology) {
         ModelCluster model = new ModelCluster();
         topology.keyspaces().forEach(keyspace -> model.keyspaces.put(keyspace.name(), keyspace.replication()));
-        topology.members().forEach(member -> model.join(member.address(), member.datacenter(), member.rack()));
+        topology.members().forEach(member -> model.addNode(member.address(), member.datacenter(), member.rack()));
         return model;
     }
 
@@ -30,25 +30,25 @@ public final class ModelCluster {
         return List.copyOf(ring.values());
     }
 
-    public void join(String address, String datacenter, String rack) {
+    public void addNode(String address, String datacenter, String rack) {
         ring.put(address, new Peer(address, new Endpoint(address, 9042), "host", datacenter, rack, "5.0.9", "one", 16));
     }
 
-    public void leave(String address) {
+    public void removeNode(String address) {
         ring.remove(address);
     }
 
-    public void take(Step step) {
-        if (step instanceof SetReplication set) {
-            keyspaces.put(set.keyspace(), set.replication());
+    public void applyStep(Step step) {
+        if (step instanceof SetReplication replicationStep) {
+            keyspaces.put(replicationStep.keyspace(), replicationStep.replication());
         } else if (step instanceof ProvisionNodes provision) {
             provision
                     .nodes()
-                    .forEach(node -> join(node.address().orElse(node.name()), provision.datacenter(), node.rack()));
-        } else if (step instanceof LeaveDatacenter leave) {
-            ring.values().removeIf(peer -> peer.datacenter().equals(leave.datacenter()));
-        } else if (step instanceof DecommissionNode leave) {
-            ring.remove(leave.address());
+                    .forEach(node -> addNode(node.address().orElse(node.name()), provision.datacenter(), node.rack()));
+        } else if (step instanceof LeaveDatacenter leaveStep) {
+            ring.values().removeIf(peer -> peer.datacenter().equals(leaveStep.datacenter()));
+        } else if (step instanceof DecommissionNode leaveStep) {
+            ring.remove(leaveStep.address());
         }
     }
 }

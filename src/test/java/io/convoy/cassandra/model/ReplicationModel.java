@@ -14,54 +14,54 @@ import java.util.TreeMap;
 public final class ReplicationModel {
 
     public final Map<String, Replication> keyspaces = new TreeMap<>();
-    public final Map<String, Integer> nodes = new TreeMap<>();
+    public final Map<String, Integer> nodeCounts = new TreeMap<>();
 
     public static ReplicationModel of(Topology topology) {
         ReplicationModel model = new ReplicationModel();
         topology.keyspaces().forEach(keyspace -> model.keyspaces.put(keyspace.name(), keyspace.replication()));
-        topology.members().forEach(member -> model.nodes.merge(member.datacenter(), 1, Integer::sum));
+        topology.members().forEach(member -> model.nodeCounts.merge(member.datacenter(), 1, Integer::sum));
         return model;
     }
 
-    public void take(Step step) {
+    public void applyStep(Step step) {
         if (step instanceof SetReplication change) {
-            alter(change);
-        } else if (step instanceof JoinDatacenter join) {
-            nodes.put(
-                    join.datacenter(),
-                    join.nodesPerRack().values().stream().mapToInt(i -> i).sum());
-        } else if (step instanceof LeaveDatacenter leave) {
-            nodes.remove(leave.datacenter());
-        } else if (step instanceof DecommissionNode leave) {
-            decommission(leave);
+            alterReplication(change);
+        } else if (step instanceof JoinDatacenter joinStep) {
+            nodeCounts.put(
+                    joinStep.datacenter(),
+                    joinStep.nodesPerRack().values().stream().mapToInt(i -> i).sum());
+        } else if (step instanceof LeaveDatacenter leaveStep) {
+            nodeCounts.remove(leaveStep.datacenter());
+        } else if (step instanceof DecommissionNode leaveStep) {
+            decommissionNode(leaveStep);
         }
     }
 
-    private void alter(SetReplication change) {
+    private void alterReplication(SetReplication change) {
         Replication replication = change.replication();
         if (replication.isPerDatacenter()) {
             for (String datacenter : replication.factors().keySet()) {
-                require(nodes.containsKey(datacenter), "Unrecognized datacenter " + datacenter);
+                require(nodeCounts.containsKey(datacenter), "Unrecognized datacenter " + datacenter);
             }
         }
         if (change.keyspace().equals("system_auth") && replication.isPerDatacenter()) {
-            for (String active : nodes.keySet()) {
-                require(replication.replicasIn(active) > 0, active + " has active nodes and must be in system_auth");
+            for (String activeDatacenter : nodeCounts.keySet()) {
+                require(replication.replicasIn(activeDatacenter) > 0, activeDatacenter + " has active nodes and must be in system_auth");
             }
         }
         keyspaces.put(change.keyspace(), replication);
     }
 
-    private void decommission(DecommissionNode leave) {
-        int left = nodes.getOrDefault(leave.datacenter(), 0) - 1;
-        require(left >= 0, "No node left in " + leave.datacenter());
-        int needed = keyspaces.values().stream()
-                .mapToInt(each -> each.replicasIn(leave.datacenter()))
+    private void decommissionNode(DecommissionNode leaveStep) {
+        int remainingNodes = nodeCounts.getOrDefault(leaveStep.datacenter(), 0) - 1;
+        require(remainingNodes >= 0, "No node left in " + leaveStep.datacenter());
+        int requiredNodes = keyspaces.values().stream()
+                .mapToInt(replication -> replication.replicasIn(leaveStep.datacenter()))
                 .max()
                 .orElse(0);
-        require(leave.force() || left >= needed, "Not enough live nodes to maintain replication factor");
-        nodes.put(leave.datacenter(), left);
-        nodes.values().removeIf(count -> count == 0);
+        require(leaveStep.force() || remainingNodes >= requiredNodes, "Not enough live nodes to maintain replication factor");
+        nodeCounts.put(leaveStep.datacenter(), remainingNodes);
+        nodeCounts.values().removeIf(count -> count == 0);
     }
 
     private static void require(boolean condition, String message) {

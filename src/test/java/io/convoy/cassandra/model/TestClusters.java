@@ -39,7 +39,7 @@ public final class TestClusters {
             new PlanningPolicy("convoy_admin", new SecretReference("env:CONVOY_CASSANDRA_PASSWORD"), WorkRates.DEFAULT);
 
     /** The usage when no client uses a consistency level that counts replicas in several datacenters. */
-    public static final ClientConsistencyUsage NO_HABITS = new ClientConsistencyUsage(Duration.ofMinutes(1), Map.of(), Map.of());
+    public static final ClientConsistencyUsage NO_CLIENT_USAGE = new ClientConsistencyUsage(Duration.ofMinutes(1), Map.of(), Map.of());
 
     private static final Access ACCESS =
             new Access(List.of(new Endpoint("127.0.1.1", 9042)), Optional.empty(), Optional.empty());
@@ -73,9 +73,9 @@ public final class TestClusters {
             List<TargetDatacenter> targets,
             Map<String, String> labels,
             Optional<Access> access) {
-        Ownership standing = new Ownership(Environment.PRODUCTION, "gold", Owner.UNKNOWN, labels);
+        Ownership ownership = new Ownership(Environment.PRODUCTION, "gold", Owner.UNKNOWN, labels);
         return new CassandraCluster(
-                new ClusterProfile(new ClusterName("orders"), "5.0.9", standing, Optional.of(ByteSize.parse("3GiB"))),
+                new ClusterProfile(new ClusterName("orders"), "5.0.9", ownership, Optional.of(ByteSize.parse("3GiB"))),
                 datacenters,
                 access,
                 Optional.of(new MigrationTarget(DatacenterMigration.STRATEGY, targets, Optional.of(Cutover.GATE))));
@@ -85,8 +85,8 @@ public final class TestClusters {
         return target("dc_new", 2, nodes, replaces);
     }
 
-    public static TargetDatacenter target(String name, int net, int nodes, Optional<String> replaces) {
-        return new TargetDatacenter(datacenter(name, net, nodes), replaces);
+    public static TargetDatacenter target(String name, int subnet, int nodes, Optional<String> replaces) {
+        return new TargetDatacenter(datacenter(name, subnet, nodes), replaces);
     }
 
     public static TargetDatacenter targetInOneRack(int nodes) {
@@ -94,11 +94,11 @@ public final class TestClusters {
         return new TargetDatacenter(new Datacenter("dc_new", "lab", "local", layout), Optional.of("dc_old"));
     }
 
-    private static Datacenter datacenter(String name, int net, int count) {
+    private static Datacenter datacenter(String name, int subnet, int count) {
         List<Node> nodes = IntStream.rangeClosed(1, count)
                 .mapToObj(i -> new Node(
                         "orders-" + name + "-" + i,
-                        Optional.of("127.0." + net + "." + i),
+                        Optional.of("127.0." + subnet + "." + i),
                         "r" + ((i - 1) % 3 + 1),
                         Optional.empty()))
                 .toList();
@@ -121,9 +121,9 @@ public final class TestClusters {
                 List.of());
     }
 
-    public static List<RingMember> members(String datacenter, int net, int count) {
+    public static List<RingMember> members(String datacenter, int subnet, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(i -> member(datacenter, "127.0." + net + "." + i, "r" + ((i - 1) % 3 + 1)))
+                .mapToObj(i -> member(datacenter, "127.0." + subnet + "." + i, "r" + ((i - 1) % 3 + 1)))
                 .toList();
     }
 
@@ -131,23 +131,23 @@ public final class TestClusters {
         return new Keyspace(name, replication, List.of(new Keyspace.Table("rows", 864_000, false, false)));
     }
 
-    public static Replication simple(int replicas) {
+    public static Replication simpleReplication(int replicas) {
         return new Replication(Replication.SIMPLE, Map.of("replication_factor", replicas));
     }
 
     public static Replication perDatacenter(Object... factors) {
-        Map<String, Integer> all = new java.util.TreeMap<>();
+        Map<String, Integer> factorsByDatacenter = new java.util.TreeMap<>();
         for (int i = 0; i < factors.length; i += 2) {
-            all.put((String) factors[i], (Integer) factors[i + 1]);
+            factorsByDatacenter.put((String) factors[i], (Integer) factors[i + 1]);
         }
-        return Replication.perDatacenter(all);
+        return Replication.perDatacenter(factorsByDatacenter);
     }
 
     public static List<Keyspace> keyspaces() {
         return List.of(
-                keyspace("system_auth", simple(3)),
-                keyspace("system_distributed", simple(3)),
-                keyspace("system_traces", simple(2)),
+                keyspace("system_auth", simpleReplication(3)),
+                keyspace("system_distributed", simpleReplication(3)),
+                keyspace("system_traces", simpleReplication(2)),
                 keyspace("reaper_db", perDatacenter("dc_old", 3)),
                 keyspace("billing", perDatacenter("dc_old", 2)),
                 keyspace("shop", perDatacenter("dc_old", 3)));
@@ -167,13 +167,13 @@ public final class TestClusters {
                 Map.of("v1", members.stream().map(RingMember::address).toList()),
                 List.of("cassandra", "convoy"),
                 List.of(),
-                NO_HABITS);
+                NO_CLIENT_USAGE);
     }
 
-    static List<RingMember> with(List<RingMember> members, RingMember another) {
-        List<RingMember> all = new ArrayList<>(members);
-        all.removeIf(member -> member.address().equals(another.address()));
-        all.add(another);
-        return all;
+    static List<RingMember> replaceMember(List<RingMember> members, RingMember replacement) {
+        List<RingMember> updatedMembers = new ArrayList<>(members);
+        updatedMembers.removeIf(member -> member.address().equals(replacement.address()));
+        updatedMembers.add(replacement);
+        return updatedMembers;
     }
 }

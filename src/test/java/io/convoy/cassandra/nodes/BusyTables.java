@@ -21,22 +21,22 @@ final class BusyTables implements AutoCloseable {
 
     static final String KEYSPACE = "busy";
     static final int PARTITIONS = 40;
-    static final int ROWS = 25;
+    static final int ROWS_PER_PARTITION = 25;
 
-    private static final int AT_ONCE = 25;
+    private static final int CONCURRENT_WRITES = 25;
     private static final long PAUSE_MILLIS = 50;
-    private static final int HOT = 3;
+    private static final int HOT_PARTITIONS = 3;
 
     private final Random random = new Random(7);
-    private final AtomicInteger writes = new AtomicInteger();
-    private final CountDownLatch stop = new CountDownLatch(1);
+    private final AtomicInteger writeCount = new AtomicInteger();
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
     private final Thread client;
 
-    private BusyTables(CqlClientConfig route) {
-        this.client = new Thread(() -> write(route), "busy-tables");
+    private BusyTables(CqlClientConfig clientConfig) {
+        this.client = new Thread(() -> writeUntilClosed(clientConfig), "busy-tables");
     }
 
-    static void make(CqlSession session) {
+    static void createTables(CqlSession session) {
         session.execute(
                 "CREATE TABLE busy.lines (id int, day int, line text, shop text static, price frozen<tuple<int, text>>,"
                         + " amount int, tags set<text>, PRIMARY KEY (id, day, line)) WITH CLUSTERING ORDER BY (day DESC, line ASC)");
@@ -49,7 +49,7 @@ final class BusyTables implements AutoCloseable {
             session.execute("INSERT INTO busy.marks (id) VALUES (" + id + ")");
             session.execute("INSERT INTO busy.lines (id, shop) VALUES (" + id + ", 'here')");
             session.execute("UPDATE busy.sums SET hits = hits + 7 WHERE id = " + id + " AND day = 1");
-            for (int row = 0; row < ROWS; row++) {
+            for (int row = 0; row < ROWS_PER_PARTITION; row++) {
                 session.execute("INSERT INTO busy.lines (id, day, line, price, amount, tags) VALUES (" + id + ", "
                         + row / 5 + ", 'l" + row + "', (" + row + ", 'EUR'), " + row + ", {'new', 't" + row
                         + "'}) USING TTL 864000");
@@ -57,34 +57,34 @@ final class BusyTables implements AutoCloseable {
         }
     }
 
-    static BusyTables written(CqlClientConfig route) {
-        BusyTables tables = new BusyTables(route);
+    static BusyTables startWriting(CqlClientConfig clientConfig) {
+        BusyTables tables = new BusyTables(clientConfig);
         tables.client.start();
         return tables;
     }
 
-    int writes() {
-        return writes.get();
+    int writeCount() {
+        return writeCount.get();
     }
 
-    private void write(CqlClientConfig route) {
-        try (CqlSession session = TestCql.open(route)) {
-            while (!stop.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                List<CompletionStage<?>> open = new ArrayList<>();
-                for (int i = 0; i < AT_ONCE; i++) {
-                    open.add(session.executeAsync(
-                            SimpleStatement.newInstance(statement()).setTimeout(Duration.ofSeconds(30))));
+    private void writeUntilClosed(CqlClientConfig clientConfig) {
+        try (CqlSession session = TestCql.openSession(clientConfig)) {
+            while (!stopSignal.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+                List<CompletionStage<?>> pendingWrites = new ArrayList<>();
+                for (int i = 0; i < CONCURRENT_WRITES; i++) {
+                    pendingWrites.add(session.executeAsync(
+                            SimpleStatement.newInstance(randomStatement()).setTimeout(Duration.ofSeconds(30))));
                 }
-                open.forEach(write -> write.toCompletableFuture().join());
-                writes.addAndGet(AT_ONCE);
+                pendingWrites.forEach(write -> write.toCompletableFuture().join());
+                writeCount.addAndGet(CONCURRENT_WRITES);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private String statement() {
-        int id = random.nextInt(HOT);
+    private String randomStatement() {
+        int id = random.nextInt(HOT_PARTITIONS);
         String row =
                 " WHERE id = " + id + " AND day = " + random.nextInt(3) + " AND line = 'l" + random.nextInt(12) + "'";
         return switch (random.nextInt(7)) {
@@ -99,7 +99,7 @@ final class BusyTables implements AutoCloseable {
 
     @Override
     public void close() {
-        stop.countDown();
+        stopSignal.countDown();
         try {
             client.join();
         } catch (InterruptedException e) {

@@ -11,7 +11,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.sun.management.OperatingSystemMXBean;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.rows.RowComparison;
 import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.rows.SubrangeProgress;
@@ -50,22 +50,22 @@ class ComparisonBenchmark {
         source.start();
         LabAccounts.createRoles(source, OLD.datacenter());
         target.start();
-        try (MoveRig rig = new MoveRig(OLD.cluster(), OLD.addresses());
-                CqlSession session = TestCql.open(LabAccounts.operatorLogin(OLD.addresses(), OLD.datacenter()))) {
-            rig.complete(
-                    new SetReplicationHandler(rig.links()),
+        try (CassandraRig rig = new CassandraRig(OLD.cluster(), OLD.addresses());
+                CqlSession session = TestCql.openSession(LabAccounts.operatorLogin(OLD.addresses(), OLD.datacenter()))) {
+            rig.completeStep(
+                    new SetReplicationHandler(rig.connections()),
                     new SetReplication(
                             "system_auth",
                             Replication.perDatacenter(Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1))));
-            rig.complete(
-                    new RepairKeyspaceHandler(rig.links()),
+            rig.completeStep(
+                    new RepairKeyspaceHandler(rig.connections()),
                     new RepairKeyspace("system_auth", List.of(OLD.datacenter(), NEW.datacenter())));
-            fill(session);
-            CqlNode left = rig.link().cqlNode(OLD.addresses().get(0));
-            CqlNode right = rig.link().cqlNode(NEW.addresses().get(0));
+            createAndFillTable(session);
+            CqlNode left = rig.clusterConnections().cqlNode(OLD.addresses().get(0));
+            CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
             for (int round = 0; round < ROUNDS; round++) {
-                tell("read", () -> read(left));
-                tell("compared", () -> compare(left, right));
+                printThroughput("read", () -> readAllRows(left));
+                printThroughput("compared", () -> compareAllRows(left, right));
             }
         } finally {
             source.nodes().forEach(LabNode::retire);
@@ -73,7 +73,7 @@ class ComparisonBenchmark {
         }
     }
 
-    private static void fill(CqlSession session) {
+    private static void createAndFillTable(CqlSession session) {
         session.execute("CREATE KEYSPACE pace WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1,"
                 + " 'dc_new': 1}");
         session.execute("CREATE TABLE pace.lines (id int, line int, shop text, amount bigint, PRIMARY KEY (id, line))");
@@ -90,18 +90,18 @@ class ComparisonBenchmark {
         }
     }
 
-    private static long read(CqlNode node) {
+    private static long readAllRows(CqlNode node) {
         long rows = 0;
-        SimpleStatement all = SimpleStatement.newInstance("SELECT * FROM pace.lines")
+        SimpleStatement selectAll = SimpleStatement.newInstance("SELECT * FROM pace.lines")
                 .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM)
                 .setTimeout(Duration.ofSeconds(30));
-        for (Row row : node.session().execute(all)) {
+        for (Row row : node.session().execute(selectAll)) {
             rows += row.getInt(0) + row.getInt(1) + row.getLong("amount") >= 0 && row.getString("shop") != null ? 1 : 0;
         }
         return rows;
     }
 
-    private static long compare(CqlNode left, CqlNode right) {
+    private static long compareAllRows(CqlNode left, CqlNode right) {
         RowComparison comparison = RowComparison.of(left, "pace", "lines").orElseThrow();
         SubrangeProgress progress = comparison.advance(
                 SubrangeProgress.notStarted(),
@@ -114,13 +114,13 @@ class ComparisonBenchmark {
         return progress.rows();
     }
 
-    private static void tell(String what, LongSupplier work) {
+    private static void printThroughput(String label, LongSupplier workload) {
         OperatingSystemMXBean process = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        long before = process.getProcessCpuTime();
-        long rows = work.getAsLong();
-        double seconds = (process.getProcessCpuTime() - before) / 1e9;
+        long cpuNanosBefore = process.getProcessCpuTime();
+        long rows = workload.getAsLong();
+        double seconds = (process.getProcessCpuTime() - cpuNanosBefore) / 1e9;
         assertThat(rows).isEqualTo((long) PARTITIONS * ROWS);
         System.out.printf(
-                Locale.ROOT, "BENCH %s: %d rows, %.0f a second of processor time%n", what, rows, rows / seconds);
+                Locale.ROOT, "BENCH %s: %d rows, %.0f a second of processor time%n", label, rows, rows / seconds);
     }
 }

@@ -6,8 +6,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import io.convoy.cassandra.guards.FastClock;
 import io.convoy.cassandra.guards.GuardScenarios;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.marks.HeldMarks;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.rows.RowComparison;
 import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.rows.SubrangeProgress;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 class DatacenterComparisonIT {
 
-    private static final HeldMarks MARKS = new HeldMarks();
+    private static final InMemoryComparisonBaselines MARKS = new InMemoryComparisonBaselines();
     private static final DatacenterLayout OLD = DatacenterLayout.firstDatacenter("twins", "dc_old", "127.11.8", 1)
             .withSettings(Map.of("materialized_views_enabled", "true"));
     private static final DatacenterLayout NEW = OLD.additionalDatacenter("dc_new", "127.11.9", 1);
@@ -53,7 +53,7 @@ class DatacenterComparisonIT {
 
     private static LabCluster source;
     private static LabCluster target;
-    private static MoveRig rig;
+    private static CassandraRig rig;
     private static CqlSession session;
 
     @BeforeAll
@@ -63,15 +63,15 @@ class DatacenterComparisonIT {
         LabAccounts.createRoles(source, OLD.datacenter());
         target = TestLab.lab().defineCassandraCluster(NEW.cluster(), NEW.orders());
         target.start();
-        rig = new MoveRig(OLD.cluster(), OLD.addresses());
+        rig = new CassandraRig(OLD.cluster(), OLD.addresses());
         replicate("system_auth", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
-        rig.complete(
-                new RepairKeyspaceHandler(rig.links()),
+        rig.completeStep(
+                new RepairKeyspaceHandler(rig.connections()),
                 new RepairKeyspace("system_auth", List.of(OLD.datacenter(), NEW.datacenter())));
-        session = TestCql.open(operator());
+        session = TestCql.openSession(operator());
         session.execute("CREATE KEYSPACE busy WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1,"
                 + " 'dc_new': 1}");
-        BusyTables.make(session);
+        BusyTables.createTables(session);
     }
 
     @AfterAll
@@ -85,8 +85,8 @@ class DatacenterComparisonIT {
     @Test
     @Order(0)
     void aPartitionThatIsLeftInItsMidstIsGoneOnWithBehindItsLastRow() {
-        CqlNode left = rig.link().cqlNode(OLD.addresses().get(0));
-        CqlNode right = rig.link().cqlNode(NEW.addresses().get(0));
+        CqlNode left = rig.clusterConnections().cqlNode(OLD.addresses().get(0));
+        CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
         RowComparison comparison =
                 RowComparison.of(left, BusyTables.KEYSPACE, "lines").orElseThrow();
         TokenSubrange ring = new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE);
@@ -97,17 +97,17 @@ class DatacenterComparisonIT {
 
         assertThat(progress.lastFailure()).isEmpty();
         assertThat(progress.isEqual()).isTrue();
-        assertThat(progress.rows()).isEqualTo(BusyTables.PARTITIONS * BusyTables.ROWS);
+        assertThat(progress.rows()).isEqualTo(BusyTables.PARTITIONS * BusyTables.ROWS_PER_PARTITION);
     }
 
     @Test
     @Order(1)
     @Timeout(1500) // The nightly tier writes for ten minutes.
     void noDifferenceIsInventedWhileAClientWritesIntoHotPartitions() {
-        try (BusyTables busy = BusyTables.written(operator())) {
+        try (BusyTables busy = BusyTables.startWriting(operator())) {
             Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("convoy.writing", 10)));
-            while (Instant.now().isBefore(end) || busy.writes() <= 2_000) {
-                Outcome outcome = rig.until(handler(), COMPARISON, DatacenterComparisonIT::isOver);
+            while (Instant.now().isBefore(end) || busy.writeCount() <= 2_000) {
+                Outcome outcome = rig.pollUntil(handler(), COMPARISON, DatacenterComparisonIT::isOver);
 
                 assertThat(outcome).isInstanceOf(Outcome.Done.class);
             }
@@ -129,28 +129,28 @@ class DatacenterComparisonIT {
         session.execute("INSERT INTO busy.marks (id) VALUES (4711)");
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
 
-        try (BusyTables busy = BusyTables.written(operator())) {
-            Outcome outcome = rig.until(handler(), COMPARISON, DatacenterComparisonIT::isOver);
+        try (BusyTables busy = BusyTables.startWriting(operator())) {
+            Outcome outcome = rig.pollUntil(handler(), COMPARISON, DatacenterComparisonIT::isOver);
 
             assertThat(outcome).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                     .contains("6 rows of busy.lines, with")
                     .contains("1 row of busy.sums, with the key 0x0000001a/00000001 (hits")
                     .contains("1 row of busy.marks, with the key 0x00001267")
                     .contains("rows of busy.by_amount, with"));
-            assertThat(busy.writes()).isPositive();
+            assertThat(busy.writeCount()).isPositive();
         }
     }
 
     @Test
     @Order(3)
     void afterARepairTheSameComparisonGoesOnAndEndsWell() {
-        try (MoveRig somebody = new MoveRig(OLD.cluster(), OLD.addresses())) {
-            somebody.complete(
-                    new RepairKeyspaceHandler(somebody.links()),
+        try (CassandraRig somebody = new CassandraRig(OLD.cluster(), OLD.addresses())) {
+            somebody.completeStep(
+                    new RepairKeyspaceHandler(somebody.connections()),
                     new RepairKeyspace(BusyTables.KEYSPACE, List.of(OLD.datacenter(), NEW.datacenter())));
         }
 
-        assertThat(rig.goOn(handler(), COMPARISON, DatacenterComparisonIT::isOver))
+        assertThat(rig.continueUntil(handler(), COMPARISON, DatacenterComparisonIT::isOver))
                 .isInstanceOf(Outcome.Done.class);
     }
 
@@ -160,18 +160,18 @@ class DatacenterComparisonIT {
         List<String> roles = List.of("system_auth");
         VerifyDatacenter again =
                 new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), roles, Optional.empty(), Optional.of(true));
-        rig.complete(handler(), new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), roles));
+        rig.completeStep(handler(), new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), roles));
 
-        assertThat(rig.complete(handler(), again))
+        assertThat(rig.completeStep(handler(), again))
                 .singleElement()
                 .asString()
                 .startsWith("The Merkle trees of system_auth were not compared again");
 
-        TestJmx.set(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", false);
-        assertThat(rig.complete(handler(), again))
+        TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", false);
+        assertThat(rig.completeStep(handler(), again))
                 .as("a node that keeps nothing for others")
                 .containsExactly("All replicas of system_auth have equal Merkle trees");
-        TestJmx.set(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", true);
+        TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", true);
     }
 
     @Test
@@ -181,7 +181,7 @@ class DatacenterComparisonIT {
         session.execute("UPDATE busy.sums SET hits = hits + 1 WHERE id = 27 AND day = 1");
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
 
-        assertThat(rig.until(new FastClock().drive(handler()), COMPARISON, DatacenterComparisonIT::isOver))
+        assertThat(rig.pollUntil(new FastClock().wrap(handler()), COMPARISON, DatacenterComparisonIT::isOver))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("1 row of busy.sums, with the key 0x0000001b/00000001 (hits"));
     }
@@ -223,7 +223,7 @@ class DatacenterComparisonIT {
     }
 
     private static GuardScenarios guards() {
-        return new GuardScenarios(rig, source, target, new SetReplicationHandler(rig.links()));
+        return new GuardScenarios(rig, source, target, new SetReplicationHandler(rig.connections()));
     }
 
     private static boolean isOver(Outcome outcome) {
@@ -231,7 +231,7 @@ class DatacenterComparisonIT {
     }
 
     private static VerifyDatacenterHandler handler() {
-        return new VerifyDatacenterHandler(rig.links(), MARKS);
+        return new VerifyDatacenterHandler(rig.connections(), MARKS);
     }
 
     private static CqlClientConfig operator() {
@@ -239,8 +239,8 @@ class DatacenterComparisonIT {
     }
 
     private static void replicate(String keyspace, Map<String, Integer> factors) {
-        rig.complete(
-                new SetReplicationHandler(rig.links()),
+        rig.completeStep(
+                new SetReplicationHandler(rig.connections()),
                 new SetReplication(keyspace, Replication.perDatacenter(factors)));
     }
 }

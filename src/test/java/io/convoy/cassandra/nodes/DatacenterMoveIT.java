@@ -13,23 +13,23 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.base.RunId;
 import io.convoy.cassandra.clients.ClientProofs;
 import io.convoy.cassandra.guards.FastClock;
-import io.convoy.cassandra.leases.HeldLeases;
-import io.convoy.cassandra.leases.LimitsOfNodes;
+import io.convoy.cassandra.leases.InMemoryLeases;
+import io.convoy.cassandra.leases.StreamLimitProbe;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.link.DamagedFile;
-import io.convoy.cassandra.link.MovedTables;
+import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
-import io.convoy.cassandra.marks.HeldMarks;
+import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.model.CrossDatacenterLevel;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.rebuild.CheckFilesHandler;
 import io.convoy.cassandra.rebuild.ClearRebuildHistoryHandler;
@@ -44,7 +44,7 @@ import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.cassandra.watch.CassandraSchemaGuard;
 import io.convoy.cassandra.watch.CassandraStatusProbe;
-import io.convoy.cassandra.watch.Foreseen;
+import io.convoy.cassandra.watch.ExpectedChangesPlan;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Outcome;
@@ -116,31 +116,31 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class DatacenterMoveIT {
 
-    private static final HeldMarks MARKS = new HeldMarks();
+    private static final InMemoryComparisonBaselines MARKS = new InMemoryComparisonBaselines();
     private static final String OLD = "dc_old";
     private static final String NEW = "dc_moved";
     private static final String RACK = "r3";
 
-    private static final HeldLeases LEASES = new HeldLeases();
+    private static final InMemoryLeases LEASES = new InMemoryLeases();
 
     private static LabCluster source;
     private static LabCluster target;
-    private static MoveRig rig;
-    private static MovedTables tables;
-    private static @Nullable Foreseen foreseen;
+    private static CassandraRig rig;
+    private static RebuildTableFixture tables;
+    private static @Nullable ExpectedChangesPlan foreseen;
 
     @BeforeAll
     static void startTheSource() {
         source = TestLab.source();
-        rig = new MoveRig(TestLab.CLUSTER, source.addresses());
-        tables = new MovedTables(rig, source);
-        target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, TestLab.inOneRack(NEW, RACK));
+        rig = new CassandraRig(TestLab.CLUSTER, source.addresses());
+        tables = new RebuildTableFixture(rig, source);
+        target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, TestLab.ordersInOneRack(NEW, RACK));
     }
 
     @AfterAll
     static void leaveTheClusterAsItWas() {
-        tables.drop();
-        tables.setHints(true);
+        tables.dropKeyspaces();
+        tables.setHintedHandoff(true);
         rig.close();
         target.nodes().forEach(LabNode::retire);
     }
@@ -148,14 +148,14 @@ class DatacenterMoveIT {
     @Test
     @Order(0)
     void whatASecondDatacenterWouldBreakIsSeenBefore() {
-        rig.link()
+        rig.clusterConnections()
                 .connectToAnyNode()
                 .executeSchemaChange("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
-        rig.link().connectToAnyNode().executeSchemaChange("CREATE TABLE shop.t (id int PRIMARY KEY)");
-        TopologyObserver observer = new TopologyObserver(rig.links());
+        rig.clusterConnections().connectToAnyNode().executeSchemaChange("CREATE TABLE shop.t (id int PRIMARY KEY)");
+        TopologyObserver observer = new TopologyObserver(rig.connections());
         assertThat(observer.observe(rig.cluster()).clientUsage().isKnown()).isFalse();
 
-        try (CqlSession client = TestCql.open(TestLab.operator())) {
+        try (CqlSession client = TestCql.openSession(TestLab.operatorClientConfig())) {
             Topology seen = await().atMost(Duration.ofMinutes(2))
                     .until(
                             () -> {
@@ -184,12 +184,12 @@ class DatacenterMoveIT {
                                     .startsWith(
                                             "WARNING Clients have used lightweight transactions in the keyspace shop"),
                             simple -> assertThat(simple).startsWith("WARNING It is on SimpleStrategy"));
-            assertThat(rig.complete(
-                            new FinishTransactionsHandler(rig.links()),
+            assertThat(rig.completeStep(
+                            new FinishTransactionsHandler(rig.connections()),
                             new FinishTransactions(List.of(OLD), List.of("shop"))))
                     .containsExactly("No lightweight transaction was left half done in 1 keyspace: shop");
         } finally {
-            rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE shop");
+            rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE shop");
         }
     }
 
@@ -199,7 +199,7 @@ class DatacenterMoveIT {
         PlannedNode node = new PlannedNode(
                 "orders-3", RACK, Optional.of(source.addresses().get(2)), Optional.empty(), Optional.empty());
 
-        Optional<Outcome> obstacle = new RingMembership(rig.links())
+        Optional<Outcome> obstacle = new RingMembership(rig.connections())
                 .findRingObstacle(
                         rig.cluster(),
                         JsonNotes.empty(),
@@ -213,7 +213,7 @@ class DatacenterMoveIT {
     @Test
     @Order(0)
     void aDatacenterHasDeliveredItsHintsWhenNoneWasSeenForAWhile() {
-        assertThat(rig.complete(new FastClock().drive(new DeliverHintsHandler(rig.links())), new DeliverHints(OLD)))
+        assertThat(rig.completeStep(new FastClock().wrap(new DeliverHintsHandler(rig.connections())), new DeliverHints(OLD)))
                 .singleElement()
                 .asString()
                 .contains("no hint for another node was left");
@@ -222,50 +222,50 @@ class DatacenterMoveIT {
     @Test
     @Order(1)
     void aDatacenterJoinsAndKeyspacesAreReplicatedToIt() {
-        rig.complete(
-                new EnsureSuperuserHandler(rig.links()), new EnsureSuperuser(MoveRig.OWN_ROLE, MoveRig.OWN_PASSWORD));
-        tables.make();
+        rig.completeStep(
+                new EnsureSuperuserHandler(rig.connections()), new EnsureSuperuser(CassandraRig.CONVOY_ROLE, CassandraRig.CONVOY_PASSWORD));
+        tables.createAll();
         tables.loseWritesOnTheThirdNode(List.of("stale"));
-        foreseen = Foreseen.of(rig, whatIsToCome());
+        foreseen = ExpectedChangesPlan.of(rig, whatIsToCome());
         startTheTargetWithAnOpenNodeAndCorrectIt();
         replicate("system_auth", Map.of(OLD, 3, NEW, 3));
-        rig.complete(new RepairKeyspaceHandler(rig.links()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
-        Outcome verified = rig.until(
-                new VerifySettingsHandler(rig.links()),
+        rig.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
+        Outcome verified = rig.pollUntil(
+                new VerifySettingsHandler(rig.connections()),
                 verifySettings(false),
                 end -> !(end instanceof Outcome.Waiting));
         assertThat(verified).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                 .anyMatch(line -> line.endsWith(String.join(", ", target.addresses()) + ": no critical difference"))
                 .contains("Other difference: " + target.addresses().get(0) + ": max_hint_window is 4h, expected 3h"));
-        MovedTables.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3, NEW, 3)));
+        RebuildTableFixture.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3, NEW, 3)));
 
-        Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
+        Topology topology = new TopologyObserver(rig.connections()).observe(rig.cluster());
         assertThat(topology.membersIn(NEW))
                 .hasSize(3)
                 .allMatch(member -> member.isUp() && member.mode().equals("NORMAL"));
         assertThat(topology.schemaVersions()).hasSize(1);
-        assertThat(topology.superusers()).contains(MoveRig.OWN_ROLE);
-        assertThat(rig.link().connectToAnyNode().login().user()).isEqualTo(MoveRig.OWN_ROLE);
-        assertThat(new CassandraStatusProbe(rig.links()).observeNodes(rig.cluster()))
+        assertThat(topology.superusers()).contains(CassandraRig.CONVOY_ROLE);
+        assertThat(rig.clusterConnections().connectToAnyNode().login().user()).isEqualTo(CassandraRig.CONVOY_ROLE);
+        assertThat(new CassandraStatusProbe(rig.connections()).observeNodes(rig.cluster()))
                 .hasSize(6)
                 .allMatch(ObservedNode::fullyAvailable);
-        assertThat(Objects.requireNonNull(foreseen).changes()).isEmpty();
+        assertThat(Objects.requireNonNull(foreseen).findDrift()).isEmpty();
     }
 
     /** The first node starts with Cassandra's defaults for authentication, as from a stock template. */
     private static void startTheTargetWithAnOpenNodeAndCorrectIt() {
-        List<NodeOrder> orders = new ArrayList<>(TestLab.inOneRack(NEW, RACK));
+        List<NodeOrder> orders = new ArrayList<>(TestLab.ordersInOneRack(NEW, RACK));
         NodeOrder ordered = orders.get(0);
         Map<String, String> stock = new TreeMap<>(ordered.settings());
         stock.keySet().removeAll(List.of("authenticator", "authorizer", "network_authorizer"));
         orders.set(0, withSettings(ordered, stock));
         TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, orders).start();
         JoinDatacenter join = new JoinDatacenter(NEW, Map.of(RACK, 3));
-        rig.complete(new JoinDatacenterHandler(rig.links()), join);
-        VerifySettingsHandler handler = new VerifySettingsHandler(rig.links());
+        rig.completeStep(new JoinDatacenterHandler(rig.connections()), join);
+        VerifySettingsHandler handler = new VerifySettingsHandler(rig.connections());
         String open = target.addresses().get(0);
 
-        Outcome outcome = rig.until(handler, verifySettings(true), end -> !(end instanceof Outcome.Waiting));
+        Outcome outcome = rig.pollUntil(handler, verifySettings(true), end -> !(end instanceof Outcome.Waiting));
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                 .startsWith("Stop " + open + " now")
@@ -279,8 +279,8 @@ class DatacenterMoveIT {
         target.nodes().get(0).stop();
         target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, orders);
         target.start();
-        rig.complete(new JoinDatacenterHandler(rig.links()), join);
-        assertThat(rig.complete(handler, verifySettings(true)))
+        rig.completeStep(new JoinDatacenterHandler(rig.connections()), join);
+        assertThat(rig.completeStep(handler, verifySettings(true)))
                 .contains("A connection without credentials was asked to log in by "
                         + String.join(", ", target.addresses()));
     }
@@ -304,22 +304,22 @@ class DatacenterMoveIT {
     @Order(2)
     void ownershipIsComputedAsCassandraDoes() {
         Map<String, String> racks = target.addresses().stream().collect(Collectors.toMap(node -> node, node -> RACK));
-        Map<String, List<Long>> tokens = Ring.readTokens(rig.link().connectToAnyNode());
+        Map<String, List<Long>> tokens = Ring.readTokens(rig.clusterConnections().connectToAnyNode());
         TreeMap<Long, String> ring = new TreeMap<>();
         racks.keySet()
                 .forEach(node -> Objects.requireNonNull(tokens.get(node)).forEach(token -> ring.put(token, node)));
-        rig.link()
+        rig.clusterConnections()
                 .connectToAnyNode()
                 .executeSchemaChange("CREATE KEYSPACE halves WITH replication = {'class': 'NetworkTopologyStrategy', '" + NEW
                         + "': 2}");
-        Map<?, ?> reported = (Map<?, ?>) rig.link()
+        Map<?, ?> reported = (Map<?, ?>) rig.clusterConnections()
                 .jmxNode(source.addresses().get(0))
                 .call(beans -> beans.invoke(
                         StorageService.toObjectName("org.apache.cassandra.db:type=StorageService"),
                         "effectiveOwnershipWithPort",
                         new Object[] {"halves"},
                         new String[] {String.class.getName()}));
-        rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE halves");
+        rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE halves");
 
         assertThat(TokenOwnership.computeShares(ring, racks, 2)).hasSize(3).allSatisfy((node, share) -> assertThat(
                         reported.entrySet().stream()
@@ -327,7 +327,7 @@ class DatacenterMoveIT {
                                 .map(entry -> ((Number) entry.getValue()).doubleValue()))
                 .singleElement()
                 .satisfies(owned -> assertThat(owned).isBetween(share - 0.001, share + 0.001)));
-        assertThat(rig.complete(new CheckOwnershipHandler(rig.links()), new CheckOwnership(NEW, 3)))
+        assertThat(rig.completeStep(new CheckOwnershipHandler(rig.connections()), new CheckOwnership(NEW, 3)))
                 .singleElement()
                 .asString()
                 .contains("own from 100.0 % to 100.0 %");
@@ -336,43 +336,43 @@ class DatacenterMoveIT {
     @Test
     @Order(2)
     void aRoleThatIsLimitedToTheOldDatacenterGetsTheNewOneAndLosesItAgain() {
-        rig.link()
+        rig.clusterConnections()
                 .connectToAnyNode()
                 .executeSchemaChange("CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
                         + OLD + "'}");
         CqlClientConfig billing = new CqlClientConfig(target.addresses(), NEW, "billing", "monthly");
-        assertThatThrownBy(() -> TestCql.open(billing).close())
+        assertThatThrownBy(() -> TestCql.openSession(billing).close())
                 .hasStackTraceContaining("do not have access to this datacenter");
         assertThat(new PreflightChecks(TestClusters.POLICY)
-                        .collectFindings(new TopologyObserver(rig.links()).observe(rig.cluster()), TestClusters.orders()))
+                        .collectFindings(new TopologyObserver(rig.connections()).observe(rig.cluster()), TestClusters.orders()))
                 .anyMatch(finding -> finding.subject().equals("role billing"));
 
-        rig.complete(new ExtendRolesHandler(rig.links()), new ExtendRoles(OLD, NEW));
+        rig.completeStep(new ExtendRolesHandler(rig.connections()), new ExtendRoles(OLD, NEW));
 
         // The nodes cache a role's datacenters for two seconds.
         await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> {
-            try (CqlSession session = TestCql.open(billing)) {
+            try (CqlSession session = TestCql.openSession(billing)) {
                 return session.execute("SELECT data_center FROM system.local").one() != null;
             }
         });
-        assertThat(rig.complete(new RestrictRolesHandler(rig.links()), new RestrictRoles(OLD, NEW)))
+        assertThat(rig.completeStep(new RestrictRolesHandler(rig.connections()), new RestrictRoles(OLD, NEW)))
                 .singleElement()
                 .asString()
                 .endsWith("{billing=[" + OLD + "]}");
-        rig.link().connectToAnyNode().executeSchemaChange("DROP ROLE billing");
+        rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP ROLE billing");
     }
 
     @Test
     @Order(2)
     void theSeedsOfAllNodesAreRead() {
-        assertThat(rig.complete(new CheckSeedsHandler(rig.links()), new CheckSeeds()))
+        assertThat(rig.completeStep(new CheckSeedsHandler(rig.connections()), new CheckSeeds()))
                 .contains("Of 6 nodes that answered, each has a seed that is in the ring")
                 .noneMatch(line -> line.contains("have left"));
     }
 
     private static List<Step> whatIsToCome() {
         List<Step> steps = new ArrayList<>(List.of(new JoinDatacenter(NEW, Map.of(RACK, 3))));
-        Stream.concat(Stream.of("system_auth"), MovedTables.KEYSPACES.stream())
+        Stream.concat(Stream.of("system_auth"), RebuildTableFixture.KEYSPACES.stream())
                 .map(keyspace -> new SetReplication(keyspace, Replication.perDatacenter(Map.of(OLD, 3, NEW, 3))))
                 .forEach(steps::add);
         return steps;
@@ -382,40 +382,40 @@ class DatacenterMoveIT {
     @Order(2)
     void aPlainRebuildLosesWhatAQuorumHadAndOursDoesNot() {
         PlainRebuild plain = new PlainRebuild(rig, "stale");
-        target.addresses().forEach(plain::run);
-        assertThat(rig.ids("stale.t", target.addresses().get(0), LOCAL_QUORUM)).isEmpty();
+        target.addresses().forEach(plain::rebuildNode);
+        assertThat(rig.readIds("stale.t", target.addresses().get(0), LOCAL_QUORUM)).isEmpty();
 
         // Not fooled either by what the plain rebuild made each node remember.
-        List<String> evidence = rig.complete(rebuildHandler(), rebuild("stale"));
+        List<String> evidence = rig.completeStep(rebuildHandler(), rebuild("stale"));
 
-        assertThat(rig.ids("stale.t", target.addresses().get(0), LOCAL_QUORUM)).hasSize(MovedTables.STALE_ROWS);
+        assertThat(rig.readIds("stale.t", target.addresses().get(0), LOCAL_QUORUM)).hasSize(RebuildTableFixture.STALE_ROWS);
         assertThat(evidence).anyMatch(line -> line.contains("quorum of " + OLD));
     }
 
     @Test
     @Order(3)
     void verificationProvesThatTheQuorumsAgreeAlthoughOneReplicaIsStale() {
-        List<String> evidence = rig.complete(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("stale")));
+        List<String> evidence = rig.completeStep(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("stale")));
 
-        assertThat(evidence).anyMatch(line -> line.contains(MovedTables.STALE_ROWS + " rows of stale are equal"));
+        assertThat(evidence).anyMatch(line -> line.contains(RebuildTableFixture.STALE_ROWS + " rows of stale are equal"));
     }
 
     @Test
     @Order(4)
     void aDifferenceBetweenTheQuorumsIsFound() {
         replicate("stale", Map.of(OLD, 3));
-        assertThat(Objects.requireNonNull(foreseen).changes())
+        assertThat(Objects.requireNonNull(foreseen).findDrift())
                 .extracting(Difference::toString)
                 .containsExactly("keyspace stale is NetworkTopologyStrategy{dc_old=3}, expected"
                         + " NetworkTopologyStrategy{dc_moved=3, dc_old=3}");
-        try (CqlSession operator = TestCql.open(TestLab.operator())) {
+        try (CqlSession operator = TestCql.openSession(TestLab.operatorClientConfig())) {
             operator.execute(SimpleStatement.newInstance("DELETE FROM stale.t WHERE id = 17")
                     .setConsistencyLevel(LOCAL_QUORUM));
         }
         replicate("stale", Map.of(OLD, 3, NEW, 3));
 
-        Outcome outcome = rig.until(
-                new FastClock().drive(verifyHandler()),
+        Outcome outcome = rig.pollUntil(
+                new FastClock().wrap(verifyHandler()),
                 new VerifyDatacenter(NEW, OLD, List.of("stale")),
                 end -> !(end instanceof Outcome.Waiting));
 
@@ -430,22 +430,22 @@ class DatacenterMoveIT {
         LabNode victim = target.nodes().get(0);
         RebuildHandler handler = rebuildHandler();
         // A call for a few ranges may have ended before anybody looks.
-        rig.until(
+        rig.pollUntil(
                 handler,
                 rebuild("bulk"),
                 outcome -> streams(outcome, victim.address()) && lifecycle(victim.address()) == NodeLifecycle.REBUILDING);
         victim.kill();
 
         Outcome waits =
-                rig.goOn(handler, rebuild("bulk"), outcome -> detail(outcome).contains("to come back"));
+                rig.continueUntil(handler, rebuild("bulk"), outcome -> detail(outcome).contains("to come back"));
         target.startNode(victim);
         throttle(0);
-        Outcome end = rig.goOn(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
+        Outcome end = rig.continueUntil(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
 
         assertThat(detail(waits)).contains(victim.address());
         assertThat(end).isInstanceOf(Outcome.Done.class);
-        assertThat(rig.ownIds("bulk.t", victim.address())).hasSize(MovedTables.BULK_ROWS);
-        assertThat(rig.ids("bulk.t", victim.address(), LOCAL_QUORUM)).hasSize(MovedTables.BULK_ROWS);
+        assertThat(rig.readLocalIds("bulk.t", victim.address())).hasSize(RebuildTableFixture.BULK_ROWS);
+        assertThat(rig.readIds("bulk.t", victim.address(), LOCAL_QUORUM)).hasSize(RebuildTableFixture.BULK_ROWS);
     }
 
     @Test
@@ -454,16 +454,16 @@ class DatacenterMoveIT {
         throttle(2);
         LabNode victim = source.nodes().get(1);
         RebuildHandler handler = rebuildHandler();
-        rig.until(handler, rebuild("bulk"), outcome -> detail(outcome).contains("from " + victim.address()));
+        rig.pollUntil(handler, rebuild("bulk"), outcome -> detail(outcome).contains("from " + victim.address()));
         victim.kill();
         throttle(0);
 
-        Outcome end = rig.goOn(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
+        Outcome end = rig.continueUntil(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
         source.startNode(victim);
 
         assertThat(end).isInstanceOf(Outcome.Done.class);
         target.addresses()
-                .forEach(address -> assertThat(rig.ownIds("bulk.t", address)).hasSize(MovedTables.BULK_ROWS));
+                .forEach(address -> assertThat(rig.readLocalIds("bulk.t", address)).hasSize(RebuildTableFixture.BULK_ROWS));
     }
 
     @Test
@@ -473,20 +473,20 @@ class DatacenterMoveIT {
         RebuildStreams streams = new RebuildStreams(rig, target.addresses().get(0));
         List<StreamPlan> caught = new ArrayList<>();
         // The rebuild is told of before its first stream is, and that may have ended before anybody looks.
-        rig.until(rebuildHandler(), rebuild("bulk"), outcome -> {
-            streams.running().ifPresent(caught::add);
+        rig.pollUntil(rebuildHandler(), rebuild("bulk"), outcome -> {
+            streams.findRunning().ifPresent(caught::add);
             return !caught.isEmpty();
         });
         StreamPlan running = caught.get(0);
         throttle(0);
 
-        try (MoveRig successor = new MoveRig(TestLab.CLUSTER, source.addresses())) {
+        try (CassandraRig successor = new CassandraRig(TestLab.CLUSTER, source.addresses())) {
             RebuildHandler handler = rebuildHandler(successor);
-            Outcome end = rig.goOn(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
+            Outcome end = rig.continueUntil(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
 
             assertThat(end).isInstanceOf(Outcome.Done.class);
         }
-        assertThat(streams.all().stream()
+        assertThat(streams.listAll().stream()
                         .filter(stream -> stream.peers().equals(running.peers()))
                         .filter(stream -> !stream.startedAt().isBefore(running.startedAt())))
                 .as("the stream that ran was followed, not begun again")
@@ -497,26 +497,26 @@ class DatacenterMoveIT {
     @Test
     @Order(8)
     void whereEachRangeHasOneSourceAloneSeveralSendAtTheSameTime() {
-        tables.make("scattered", 1);
+        tables.createKeyspace("scattered", 1);
         tables.writeFiles("scattered");
         replicate("scattered", Map.of(OLD, 1, NEW, 1));
 
-        rig.complete(rebuildHandler(), rebuild("scattered"));
+        rig.completeStep(rebuildHandler(), rebuild("scattered"));
 
-        assertThat(rig.ownIds("scattered.t", target.addresses().get(0))).hasSize(MovedTables.ROWS_IN_FILES);
-        assertThat(target.addresses().stream().flatMap(node -> new RebuildStreams(rig, node).all().stream()))
+        assertThat(rig.readLocalIds("scattered.t", target.addresses().get(0))).hasSize(RebuildTableFixture.ROWS_IN_FILES);
+        assertThat(target.addresses().stream().flatMap(node -> new RebuildStreams(rig, node).listAll().stream()))
                 .anyMatch(stream -> stream.peers().size() > 1);
-        rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE scattered");
+        rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE scattered");
     }
 
     @Test
     @Order(8)
     void tablesThatComeAndGoMeanwhileDoNotKeepAVerificationFromItsEnd() {
-        try (PassingTables passing = PassingTables.in("bulk")) {
-            await().atMost(Duration.ofMinutes(3)).until(() -> passing.changes() > 0);
-            int enough = passing.changes() + 4;
-            while (passing.changes() < enough) {
-                List<String> evidence = rig.complete(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
+        try (TemporaryTableJob passing = TemporaryTableJob.startIn("bulk")) {
+            await().atMost(Duration.ofMinutes(3)).until(() -> passing.changeCount() > 0);
+            int enough = passing.changeCount() + 4;
+            while (passing.changeCount() < enough) {
+                List<String> evidence = rig.completeStep(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
 
                 assertThat(evidence).anyMatch(line -> line.contains("bulk"));
             }
@@ -526,12 +526,12 @@ class DatacenterMoveIT {
     @Test
     @Order(8)
     void aDamagedFileIsFoundWhereAPlainRebuildCopiesIt() {
-        tables.make("damaged", 3);
+        tables.createKeyspace("damaged", 3);
         tables.writeFiles("damaged");
         LabNode third = source.nodes().get(2);
-        CheckFilesHandler handler = new CheckFilesHandler(rig.links());
-        try (DamagedFile file = DamagedFile.of(rig, third.address(), "damaged")) {
-            Outcome found = rig.until(
+        CheckFilesHandler handler = new CheckFilesHandler(rig.connections());
+        try (DamagedFile file = DamagedFile.damageFirstFile(rig, third.address(), "damaged")) {
+            Outcome found = rig.pollUntil(
                     handler,
                     new CheckFiles(OLD, List.of("bulk", "damaged")),
                     outcome -> !(outcome instanceof Outcome.Waiting));
@@ -541,9 +541,9 @@ class DatacenterMoveIT {
                     .contains(file.name()));
 
             replicate("damaged", Map.of(OLD, 3, NEW, 3));
-            new PlainRebuild(rig, "damaged").run(target.addresses().get(0));
+            new PlainRebuild(rig, "damaged").rebuildNode(target.addresses().get(0));
 
-            assertThat(rig.until(
+            assertThat(rig.pollUntil(
                             handler,
                             new CheckFiles(NEW, List.of("damaged")),
                             outcome -> !(outcome instanceof Outcome.Waiting)))
@@ -551,50 +551,50 @@ class DatacenterMoveIT {
                     .isInstanceOf(Outcome.Failed.class);
         }
 
-        assertThat(rig.complete(handler, new CheckFiles(OLD, List.of("damaged"))))
+        assertThat(rig.completeStep(handler, new CheckFiles(OLD, List.of("damaged"))))
                 .singleElement()
                 .asString()
                 .startsWith("All files of 1 keyspace on 3 nodes of " + OLD);
-        rig.link().connectToAnyNode().executeSchemaChange("DROP KEYSPACE damaged");
+        rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE damaged");
     }
 
     @Test
     @Order(8)
     void nodesSendAsFastAsThePlanSaysAndAsBeforeAfterwards() {
-        Map<String, Double> before = LimitsOfNodes.of(rig, source.addresses());
+        Map<String, Double> before = StreamLimitProbe.readLimits(rig, source.addresses());
         RebuildDatacenter step = new RebuildDatacenter(NEW, OLD, List.of("bulk"), 3, Optional.of(7L << 20));
         // So little is copied that one look may be enough, and at its end the nodes have their limits back.
         List<Map<String, Double>> meanwhile = new ArrayList<>();
         // One that has not seen clients wait in an earlier test, and so does not slow down.
-        try (MoveRig convoy = new MoveRig(TestLab.CLUSTER, source.addresses())) {
-            RebuildStreamThrottle watched = new RebuildStreamThrottle(LEASES, convoy.links()) {
+        try (CassandraRig convoy = new CassandraRig(TestLab.CLUSTER, source.addresses())) {
+            RebuildStreamThrottle watched = new RebuildStreamThrottle(LEASES, convoy.connections()) {
                 @Override
                 public void applyLimits(
                         Cluster cluster,
                         RunId run,
                         Collection<String> nodes,
                         Optional<Long> bytesPerSecond,
-                        AdaptiveConcurrencyLimit allowance) {
-                    super.applyLimits(cluster, run, nodes, bytesPerSecond, allowance);
-                    meanwhile.add(LimitsOfNodes.of(rig, source.addresses()));
+                        AdaptiveConcurrencyLimit concurrencyLimit) {
+                    super.applyLimits(cluster, run, nodes, bytesPerSecond, concurrencyLimit);
+                    meanwhile.add(StreamLimitProbe.readLimits(rig, source.addresses()));
                 }
             };
 
-            convoy.complete(new RebuildHandler(convoy.links(), RebuildSettings.DEFAULT, watched), step);
+            convoy.completeStep(new RebuildHandler(convoy.connections(), RebuildSettings.DEFAULT, watched), step);
         }
 
         assertThat(meanwhile).anySatisfy(limits -> assertThat(limits)
                 .containsEntry(source.addresses().get(0) + " InterDCStreamThroughputMebibytesPerSec", 7.0)
                 .containsEntry(
                         source.addresses().get(1) + " EntireSSTableInterDCStreamThroughputMebibytesPerSec", 7.0));
-        assertThat(LimitsOfNodes.of(rig, source.addresses())).isEqualTo(before);
+        assertThat(StreamLimitProbe.readLimits(rig, source.addresses())).isEqualTo(before);
         assertThat(LEASES.listLeases(rig.cluster().name())).isEmpty();
     }
 
     @Test
     @Order(9)
     void guardrailsKeepTablesOnEveryNodeAndAreGivenBack() {
-        CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.links());
+        CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.connections());
         List<NodeGuardrails> before = guard.readGuardrails(rig.cluster());
 
         assertThat(guard.enforce(rig.cluster())).hasSize(6).allMatch(NodeGuardrails::enforced);
@@ -612,11 +612,11 @@ class DatacenterMoveIT {
     void aDropFailsAPlainRebuildAndTheFreezeKeepsItAway() throws Exception {
         throttle(1);
         Future<Optional<String>> plain =
-                new PlainRebuild(rig, "dropped").begin(target.addresses().get(0));
+                new PlainRebuild(rig, "dropped").startRebuild(target.addresses().get(0));
         assertThat(asApplication("DROP TABLE dropped.t")).isEmpty();
         throttle(0);
         assertThat(plain.get(2, TimeUnit.MINUTES)).as("why the rebuild failed").isPresent();
-        tables.make("dropped");
+        tables.createTable("dropped");
         tables.writeFiles("dropped");
 
         rebuildBehindTheFreeze("dropped", "DROP TABLE dropped.t");
@@ -627,13 +627,13 @@ class DatacenterMoveIT {
     void aTruncationComesBackFromAPlainRebuildAndTheFreezeKeepsItAway() throws Exception {
         throttle(1);
         Future<Optional<String>> plain =
-                new PlainRebuild(rig, "truncated").begin(target.addresses().get(0));
+                new PlainRebuild(rig, "truncated").startRebuild(target.addresses().get(0));
         assertThat(asApplication("TRUNCATE truncated.t")).isEmpty();
         throttle(0);
         assertThat(plain.get(2, TimeUnit.MINUTES)).as("why the rebuild failed").isEmpty();
-        assertThat(rig.ids("truncated.t", source.addresses().get(0), LOCAL_QUORUM))
+        assertThat(rig.readIds("truncated.t", source.addresses().get(0), LOCAL_QUORUM))
                 .isEmpty();
-        assertThat(rig.ownIds("truncated.t", target.addresses().get(0)))
+        assertThat(rig.readLocalIds("truncated.t", target.addresses().get(0)))
                 .as("rows that nobody has any more, and that are back")
                 .isNotEmpty();
         tables.writeFiles("truncated");
@@ -643,36 +643,36 @@ class DatacenterMoveIT {
 
     private static void rebuildBehindTheFreeze(String keyspace, String statement) {
         throttle(1);
-        CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.links());
+        CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.connections());
         List<NodeGuardrails.GuardrailSetting> originals = guard.readGuardrails(rig.cluster()).stream()
                 .flatMap(node -> node.settings().stream())
                 .toList();
         guard.enforce(rig.cluster());
         RebuildHandler handler = rebuildHandler();
-        rig.until(
+        rig.pollUntil(
                 handler,
                 rebuild(keyspace),
                 outcome -> streams(outcome, target.addresses().get(0)));
         assertThat(asApplication(statement)).contains("not allowed");
         throttle(0);
 
-        Outcome end = rig.goOn(handler, rebuild(keyspace), outcome -> !(outcome instanceof Outcome.Waiting));
+        Outcome end = rig.continueUntil(handler, rebuild(keyspace), outcome -> !(outcome instanceof Outcome.Waiting));
 
         guard.restore(rig.cluster(), originals);
         assertThat(end).isInstanceOf(Outcome.Done.class);
-        target.addresses().forEach(address -> assertThat(rig.ownIds(keyspace + ".t", address))
-                .hasSize(MovedTables.ROWS_IN_FILES));
+        target.addresses().forEach(address -> assertThat(rig.readLocalIds(keyspace + ".t", address))
+                .hasSize(RebuildTableFixture.ROWS_IN_FILES));
     }
 
     @Test
     @Order(12)
     void aClientThatIsStillConnectedIsNamed() {
-        var handler = ClientProofs.handler(rig, new KnownTools(List.of("reaper"), List.of()));
+        var handler = ClientProofs.createHandler(rig, new KnownTools(List.of("reaper"), List.of()));
         ProveNoClients step = new ProveNoClients(NEW, Duration.ofSeconds(1));
         try (CqlSession application =
-                TestCql.open(LabAccounts.applicationLogin(target.addresses().subList(1, 2), NEW))) {
+                TestCql.openSession(LabAccounts.applicationLogin(target.addresses().subList(1, 2), NEW))) {
             assertThat(application.isClosed()).isFalse();
-            Outcome outcome = rig.until(handler, step, ignored -> true);
+            Outcome outcome = rig.pollUntil(handler, step, ignored -> true);
 
             assertThat(StepObjections.listIn(outcome)).singleElement().satisfies(client -> {
                 assertThat(client.name()).isEqualTo("client:application/java");
@@ -681,7 +681,7 @@ class DatacenterMoveIT {
             });
         }
 
-        Outcome end = rig.until(handler, step, outcome -> outcome instanceof Outcome.Done);
+        Outcome end = rig.pollUntil(handler, step, outcome -> outcome instanceof Outcome.Done);
 
         assertThat(((Outcome.Done) end).evidence()).anyMatch(line -> line.contains("3 nodes of " + NEW));
     }
@@ -689,33 +689,33 @@ class DatacenterMoveIT {
     @Test
     @Order(13)
     void theDatacenterLeavesAgain() {
-        rig.complete(new ClearRebuildHistoryHandler(rig.links()), new ForgetRebuild(NEW));
+        rig.completeStep(new ClearRebuildHistoryHandler(rig.connections()), new ForgetRebuild(NEW));
         target.addresses()
-                .forEach(address -> assertThat(new NodeLocalTables(rig.link().cqlNode(address)).readAvailableRanges())
+                .forEach(address -> assertThat(new NodeLocalTables(rig.clusterConnections().cqlNode(address)).readAvailableRanges())
                         .isEmpty());
-        MovedTables.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3)));
+        RebuildTableFixture.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3)));
         replicate("system_auth", Map.of(OLD, 3, NEW, 1));
         LabNode stopped = target.nodes().get(2);
         stopped.stop();
 
         // The plan's last node is dead and is removed first, so the second one is the last and needs force.
         for (String address : target.addresses()) {
-            rig.complete(
-                    new DecommissionNodeHandler(rig.links()),
+            rig.completeStep(
+                    new DecommissionNodeHandler(rig.connections()),
                     new DecommissionNode(address, NEW, address.equals(stopped.address())));
         }
-        rig.complete(new LeaveDatacenterHandler(rig.links()), new LeaveDatacenter(NEW));
+        rig.completeStep(new LeaveDatacenterHandler(rig.connections()), new LeaveDatacenter(NEW));
         replicate("system_auth", Map.of(OLD, 3));
-        rig.complete(new DropSuperuserHandler(rig.links()), new DropSuperuser(MoveRig.OWN_ROLE));
+        rig.completeStep(new DropSuperuserHandler(rig.connections()), new DropSuperuser(CassandraRig.CONVOY_ROLE));
 
-        Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
+        Topology topology = new TopologyObserver(rig.connections()).observe(rig.cluster());
         assertThat(topology.members()).extracting(RingMember::datacenter).containsOnly(OLD);
-        assertThat(topology.superusers()).doesNotContain(MoveRig.OWN_ROLE);
+        assertThat(topology.superusers()).doesNotContain(CassandraRig.CONVOY_ROLE);
     }
 
     /** What the cluster objects to; empty where it did as it was told. */
     private static String asApplication(String statement) {
-        try (CqlSession session = TestCql.open(TestLab.application())) {
+        try (CqlSession session = TestCql.openSession(TestLab.applicationClientConfig())) {
             session.execute(statement);
             return "";
         } catch (DriverException e) {
@@ -733,8 +733,8 @@ class DatacenterMoveIT {
     }
 
     private static void replicate(String keyspace, Map<String, Integer> factors) {
-        rig.complete(
-                new SetReplicationHandler(rig.links()),
+        rig.completeStep(
+                new SetReplicationHandler(rig.connections()),
                 new SetReplication(keyspace, Replication.perDatacenter(factors)));
     }
 
@@ -746,12 +746,12 @@ class DatacenterMoveIT {
         return rebuildHandler(rig);
     }
 
-    private static RebuildHandler rebuildHandler(MoveRig convoy) {
-        return new RebuildHandler(convoy.links(), RebuildSettings.DEFAULT, new RebuildStreamThrottle(LEASES, convoy.links()));
+    private static RebuildHandler rebuildHandler(CassandraRig convoy) {
+        return new RebuildHandler(convoy.connections(), RebuildSettings.DEFAULT, new RebuildStreamThrottle(LEASES, convoy.connections()));
     }
 
     private static VerifyDatacenterHandler verifyHandler() {
-        return new VerifyDatacenterHandler(rig.links(), MARKS);
+        return new VerifyDatacenterHandler(rig.connections(), MARKS);
     }
 
     private static boolean streams(Outcome outcome, String target) {
@@ -769,7 +769,7 @@ class DatacenterMoveIT {
     }
 
     private static NodeLifecycle lifecycle(String address) {
-        return new CassandraStatusProbe(rig.links())
+        return new CassandraStatusProbe(rig.connections())
                 .observeNodes(rig.cluster()).stream()
                         .filter(node -> node.address().equals(address))
                         .findFirst()

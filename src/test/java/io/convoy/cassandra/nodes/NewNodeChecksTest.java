@@ -1,7 +1,7 @@
 package io.convoy.cassandra.nodes;
 
-import static io.convoy.cassandra.settings.TestSettings.open;
-import static io.convoy.cassandra.settings.TestSettings.secured;
+import static io.convoy.cassandra.settings.TestSettings.withoutAuthentication;
+import static io.convoy.cassandra.settings.TestSettings.withAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.link.NodeResponses;
@@ -44,31 +44,31 @@ class NewNodeChecksTest {
         "num_tokens, 256, 16"
     })
     void aCriticalDifferenceStopsTheRunUnlessItWasChosen(String key, String actual, String expected) {
-        Optional<EffectiveSettings> node = Optional.of(secured(key + "=" + actual));
+        Optional<EffectiveSettings> node = Optional.of(withAuthentication(key + "=" + actual));
 
-        assertThat(reason(verify(secured(), Map.of(), node)))
+        assertThat(reason(verify(withAuthentication(), Map.of(), node)))
                 .contains("new-1: " + key + " is " + actual + ", expected " + expected);
-        assertThat(evidence(verify(secured(), Map.of(key, actual), node)))
+        assertThat(evidence(verify(withAuthentication(), Map.of(key, actual), node)))
                 .contains("Chosen in target.settings: " + key + " is " + actual);
     }
 
     @Test
     void otherDifferencesAreListedAndThoseOfTheHostAreNot() {
-        EffectiveSettings node = secured(
+        EffectiveSettings node = withAuthentication(
                 "read_request_timeout=9s",
                 "max_mutation_size=16MiB",
                 "memtable_heap_space=1MiB",
                 "listen_address=10.0.2.1");
 
-        assertThat(evidence(verify(secured(), Map.of(), Optional.of(node))))
+        assertThat(evidence(verify(withAuthentication(), Map.of(), Optional.of(node))))
                 .filteredOn(line -> line.contains("difference:"))
                 .containsExactly("Other difference: new-1: read_request_timeout is 9s, expected 5000ms");
     }
 
     @Test
     void onlyANodeThatKeepsNoHintsIsCritical() {
-        EffectiveSettings on = secured("hinted_handoff_enabled=true");
-        EffectiveSettings off = secured("hinted_handoff_enabled=false");
+        EffectiveSettings on = withAuthentication("hinted_handoff_enabled=true");
+        EffectiveSettings off = withAuthentication("hinted_handoff_enabled=false");
 
         assertThat(verify(on, Map.of(), Optional.of(off))).isInstanceOf(Outcome.Blocked.class);
         assertThat(verify(off, Map.of(), Optional.of(on))).isInstanceOf(Outcome.Done.class);
@@ -76,9 +76,9 @@ class NewNodeChecksTest {
 
     @Test
     void anOpenNodeInASecuredClusterIsToBeStoppedAndASecuredOneInAnOpenClusterLocksClientsOut() {
-        assertThat(reason(verify(secured(), Map.of(), Optional.of(open())))).startsWith("Stop new-1 now");
-        assertThat(reason(verify(open(), Map.of(), Optional.empty()))).contains("expected AllowAllAuthenticator");
-        assertThat(evidence(verify(secured(), Map.of(), Optional.empty())))
+        assertThat(reason(verify(withAuthentication(), Map.of(), Optional.of(withoutAuthentication())))).startsWith("Stop new-1 now");
+        assertThat(reason(verify(withoutAuthentication(), Map.of(), Optional.empty()))).contains("expected AllowAllAuthenticator");
+        assertThat(evidence(verify(withAuthentication(), Map.of(), Optional.empty())))
                 .anyMatch(line -> line.startsWith("Not checked on new-1"));
     }
 

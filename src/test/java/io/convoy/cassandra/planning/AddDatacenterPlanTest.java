@@ -9,7 +9,7 @@ import io.convoy.base.StepId;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.ReplicationModel;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.ring.Topology;
@@ -53,7 +53,7 @@ public class AddDatacenterPlanTest {
         List<Keyspace> settled = List.of(
                 TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 3)),
                 TestClusters.keyspace("shop", TestClusters.perDatacenter("dc_old", 5)));
-        List<Keyspace> nothing = List.of(TestClusters.keyspace("system_auth", TestClusters.simple(1)));
+        List<Keyspace> nothing = List.of(TestClusters.keyspace("system_auth", TestClusters.simpleReplication(1)));
         List<RingMember> twoDatacenters = new ArrayList<>(TestClusters.members("dc_old", 1, 3));
         twoDatacenters.addAll(TestClusters.members("dc_old2", 3, 2));
         List<Keyspace> inTwo = List.of(
@@ -65,9 +65,9 @@ public class AddDatacenterPlanTest {
                 TestClusters.ring(TestClusters.members("dc_old", 1, 3), settled),
                 TestClusters.ring(TestClusters.members("dc_old", 1, 1), nothing),
                 TestClusters.ring(TestClusters.members("dc_old", 1, 7), plain),
-                RingMaker.healthy()
-                        .requests(Map.of("127.0.1.1", Map.of("CASWrite", 1L)))
-                        .made(),
+                SampleTopologyBuilder.healthy()
+                        .withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 1L)))
+                        .build(),
                 TestClusters.ring(twoDatacenters, inTwo));
     }
 
@@ -76,9 +76,9 @@ public class AddDatacenterPlanTest {
     void takenToItsEndThePlanLeavesTheSourceAndKeepsTheReplicas(Topology ring) {
         ReplicationModel model = ReplicationModel.of(ring);
 
-        plan(ring).steps().forEach(step -> model.take(step.apply()));
+        plan(ring).steps().forEach(step -> model.applyStep(step.apply()));
 
-        assertThat(model.nodes).doesNotContainKey("dc_old").containsKey("dc_new");
+        assertThat(model.nodeCounts).doesNotContainKey("dc_old").containsKey("dc_new");
         model.keyspaces.forEach((name, replication) -> {
             assertThat(replication.replicasIn("dc_old")).as(name).isZero();
             assertThat(replication.factors()).as(name).isNotEmpty();
@@ -94,14 +94,14 @@ public class AddDatacenterPlanTest {
         for (int reached = 0; reached <= last; reached++) {
             ReplicationModel model = ReplicationModel.of(ring);
             List<PlannedStep> taken = new ArrayList<>(plan.steps().subList(0, reached));
-            taken.forEach(step -> model.take(step.apply()));
+            taken.forEach(step -> model.applyStep(step.apply()));
             Collections.reverse(taken);
-            taken.forEach(step -> step.undo().step().ifPresent(model::take));
+            taken.forEach(step -> step.undo().step().ifPresent(model::applyStep));
 
             Map<String, Replication> expected = new TreeMap<>(ReplicationModel.of(ring).keyspaces);
             taken.forEach(step -> expected.putAll(settledForGood(step)));
             assertThat(model.keyspaces).as("after " + reached + " steps").isEqualTo(expected);
-            assertThat(model.nodes).isEqualTo(ReplicationModel.of(ring).nodes);
+            assertThat(model.nodeCounts).isEqualTo(ReplicationModel.of(ring).nodeCounts);
         }
     }
 
@@ -123,7 +123,7 @@ public class AddDatacenterPlanTest {
                 return;
             }
             Map<String, Replication> before = new TreeMap<>(model.keyspaces);
-            model.take(step.apply());
+            model.applyStep(step.apply());
             model.keyspaces.forEach((name, replication) -> {
                 Replication was = before.getOrDefault(name, replication);
                 if (was.isPerDatacenter()) {
@@ -216,7 +216,7 @@ public class AddDatacenterPlanTest {
             if (step.apply() instanceof JoinDatacenter) {
                 break;
             }
-            model.take(step.apply());
+            model.applyStep(step.apply());
         }
 
         assertThat(model.keyspaces.values()).allMatch(Replication::isPerDatacenter);
@@ -242,7 +242,7 @@ public class AddDatacenterPlanTest {
     void aDatacenterWithoutNodesInAKeyspaceBlocksThePlan() {
         Keyspace things = TestClusters.keyspace("things", TestClusters.perDatacenter("dc_old", 3, "analytics", 1));
 
-        ChangePlan plan = plan(RingMaker.healthy().keyspaces(things).made());
+        ChangePlan plan = plan(SampleTopologyBuilder.healthy().withKeyspaces(things).build());
 
         assertThat(plan.isBlocked()).isTrue();
         assertThat(plan.findings().get(0).message()).contains("analytics");
@@ -265,7 +265,7 @@ public class AddDatacenterPlanTest {
         Topology ring = rings().reduce((one, other) -> other).orElseThrow();
         ReplicationModel model = ReplicationModel.of(ring);
 
-        plan(ring).steps().forEach(step -> model.take(step.apply()));
+        plan(ring).steps().forEach(step -> model.applyStep(step.apply()));
 
         assertThat(model.keyspaces.get("shop")).isEqualTo(TestClusters.perDatacenter("dc_new", 3, "dc_old2", 2));
         assertThat(model.keyspaces.get("local")).isEqualTo(TestClusters.perDatacenter("dc_old2", 2));
@@ -277,9 +277,9 @@ public class AddDatacenterPlanTest {
 
     @Test
     void clientsThatUseLightweightTransactionsStopBeforeOneBeginsInTheNewDatacenterAndBeforeOneGoesBack() {
-        ChangePlan plan = plan(RingMaker.healthy()
-                .requests(Map.of("127.0.1.2", Map.of("CASWrite", 7L)))
-                .made());
+        ChangePlan plan = plan(SampleTopologyBuilder.healthy()
+                .withRequestRates(Map.of("127.0.1.2", Map.of("CASWrite", 7L)))
+                .build());
 
         List<PlannedStep> cutover = plan.steps().stream()
                 .filter(step -> step.phase().equals("cutover"))
@@ -318,12 +318,12 @@ public class AddDatacenterPlanTest {
 
     @Test
     void howOftenClientsAskChangesNoPlan() {
-        assertThat(plan(RingMaker.healthy()
-                        .requests(Map.of("127.0.1.2", Map.of("CASWrite", 9L, "Read-ONE", 99L)))
-                        .made()))
-                .isEqualTo(plan(RingMaker.healthy()
-                        .requests(Map.of("127.0.1.2", Map.of("CASWrite", 11L, "Read-ONE", 101L)))
-                        .made()));
+        assertThat(plan(SampleTopologyBuilder.healthy()
+                        .withRequestRates(Map.of("127.0.1.2", Map.of("CASWrite", 9L, "Read-ONE", 99L)))
+                        .build()))
+                .isEqualTo(plan(SampleTopologyBuilder.healthy()
+                        .withRequestRates(Map.of("127.0.1.2", Map.of("CASWrite", 11L, "Read-ONE", 101L)))
+                        .build()));
     }
 
     @Test
@@ -343,7 +343,7 @@ public class AddDatacenterPlanTest {
                         new Keyspace.Table("orders", 864_000, false, false),
                         new Keyspace.Table("orders_by_day", 864_000, false, true)));
 
-        List<String> steps = plan(RingMaker.healthy().keyspaces(shop).made()).steps().stream()
+        List<String> steps = plan(SampleTopologyBuilder.healthy().withKeyspaces(shop).build()).steps().stream()
                 .map(step -> step.id().value().substring(4))
                 .toList();
 

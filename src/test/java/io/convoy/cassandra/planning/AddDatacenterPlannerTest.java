@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.link.UnreachableClusterException;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologySource;
@@ -49,9 +49,9 @@ class AddDatacenterPlannerTest {
     @Test
     void aNewKeyspaceMakesThePlanStale() {
         ChangePlan plan = planner(cluster -> TestClusters.ring()).createPlan("acme", TestClusters.orders());
-        Topology later = RingMaker.healthy()
-                .keyspaces(TestClusters.keyspace("new", TestClusters.perDatacenter("dc_old", 3)))
-                .made();
+        Topology later = SampleTopologyBuilder.healthy()
+                .withKeyspaces(TestClusters.keyspace("new", TestClusters.perDatacenter("dc_old", 3)))
+                .build();
 
         StalenessVerdict verdict =
                 StalenessVerdict.of(plan.facts(), planner(cluster -> later).readFacts(TestClusters.orders()));

@@ -85,8 +85,8 @@ class CheckConsistencyHandlerTest {
                 .doesNotContain("127.0.1.1"));
     }
 
-    private Outcome judge(CheckConsistency step, ClientConsistencyUsage habits) {
-        return CheckConsistencyHandler.evaluateUsage(step, List.of("127.0.1.1"), habits, context);
+    private Outcome judge(CheckConsistency step, ClientConsistencyUsage clientUsage) {
+        return CheckConsistencyHandler.evaluateUsage(step, List.of("127.0.1.1"), clientUsage, context);
     }
 
     private String blocked(CheckConsistency step, String used) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.convoy.cassandra.model.ClientDriver;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Test;
 class ClientsInPlansTest {
 
     private static final String GOCQL = "github.com/apache/cassandra-gocql-driver v1.7.0";
-    private static final RingMaker WITH_LOCKS =
-            RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("CASWrite", 1L, "Prepare/billing", 1L)));
+    private static final SampleTopologyBuilder WITH_LOCKS =
+            SampleTopologyBuilder.healthy().withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 1L, "Prepare/billing", 1L)));
 
     @Test
     void eachClientIsListedOnceWithItsDriverAndItsRisk() {
         ChangePlan plan = plan(
-                RingMaker.healthy()
-                        .client("shop", GOCQL, false)
-                        .client("shop", GOCQL, false)
-                        .client("jaeger", ClientDriver.NO_NAME, false)
-                        .client("billing $(x)", "DataStax Python Driver 3.25.0", false),
+                SampleTopologyBuilder.healthy()
+                        .addClient("shop", GOCQL, false)
+                        .addClient("shop", GOCQL, false)
+                        .addClient("jaeger", ClientDriver.NO_NAME, false)
+                        .addClient("billing $(x)", "DataStax Python Driver 3.25.0", false),
                 Map.of(),
                 Optional.empty());
 
@@ -47,14 +47,14 @@ class ClientsInPlansTest {
 
     @Test
     void moreConnectionsLeaveThePlanAsItIsAndANewClientLeavesItsFacts() {
-        ChangePlan one = plan(RingMaker.healthy().client("shop", GOCQL, false), Map.of(), Optional.empty());
+        ChangePlan one = plan(SampleTopologyBuilder.healthy().addClient("shop", GOCQL, false), Map.of(), Optional.empty());
 
         assertThat(plan(
-                        RingMaker.healthy().client("shop", GOCQL, false).client("shop", GOCQL, false),
+                        SampleTopologyBuilder.healthy().addClient("shop", GOCQL, false).addClient("shop", GOCQL, false),
                         Map.of(),
                         Optional.empty()))
                 .isEqualTo(one);
-        assertThat(plan(RingMaker.healthy(), Map.of(), Optional.empty()).facts())
+        assertThat(plan(SampleTopologyBuilder.healthy(), Map.of(), Optional.empty()).facts())
                 .isEqualTo(one.facts());
     }
 
@@ -89,7 +89,7 @@ class ClientsInPlansTest {
         return plan.steps().stream().map(step -> step.id().value()).toList();
     }
 
-    private static ChangePlan plan(RingMaker ring, Map<String, String> waivers, Optional<Duration> quiet) {
+    private static ChangePlan plan(SampleTopologyBuilder ring, Map<String, String> waivers, Optional<Duration> quiet) {
         CassandraCluster orders = TestClusters.orders();
         MigrationTarget usual = orders.target().orElseThrow();
         MigrationTarget target = new MigrationTarget(
@@ -105,6 +105,6 @@ class ClientsInPlansTest {
                 .withWaivers(waivers);
         Cluster cluster =
                 new CassandraCluster(orders.profile(), orders.datacenters(), orders.access(), Optional.of(target));
-        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.made()));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.build()));
     }
 }

@@ -128,7 +128,7 @@ class FleetBench {
                 Map.of("v1", members.stream().map(RingMember::address).toList()),
                 List.of("cassandra", "operator"),
                 List.of(),
-                TestClusters.NO_HABITS);
+                TestClusters.NO_CLIENT_USAGE);
     }
 
     private static <T> T timed(Map<String, Duration> took, String what, Supplier<T> work) {

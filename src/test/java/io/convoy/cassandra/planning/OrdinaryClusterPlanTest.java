@@ -1,12 +1,12 @@
 package io.convoy.cassandra.planning;
 
-import static io.convoy.cassandra.settings.TestSettings.open;
-import static io.convoy.cassandra.settings.TestSettings.secured;
+import static io.convoy.cassandra.settings.TestSettings.withoutAuthentication;
+import static io.convoy.cassandra.settings.TestSettings.withAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.RingMember;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.settings.EffectiveSettings;
@@ -38,7 +38,7 @@ class OrdinaryClusterPlanTest {
     @Test
     void newNodesGetTheSourcesSettingsSeedsOnBothSidesAndTheirOwnTokens() {
         ChangePlan plan = plan(
-                ring(secured("native_transport_port=9142", "cdc_enabled=true")),
+                ring(withAuthentication("native_transport_port=9142", "cdc_enabled=true")),
                 new Provisioning(
                         Optional.empty(),
                         Optional.of("5.0.10"),
@@ -69,7 +69,7 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void loginsAreCheckedBeforeTheRolesAreCopiedAndAllSettingsBeforeAnythingElse() {
-        ChangePlan plan = plan(ring(secured()), Provisioning.DEFAULT);
+        ChangePlan plan = plan(ring(withAuthentication()), Provisioning.DEFAULT);
 
         assertThat(plan.steps().stream().map(step -> step.id().toString().replaceFirst("^\\d+-", "")))
                 .containsSubsequence(
@@ -82,7 +82,7 @@ class OrdinaryClusterPlanTest {
     @Test
     void aClusterWithoutAuthenticationNeedsNoSuperuserAndNoPassword() {
         ChangePlan plan =
-                plan(RingMaker.healthy().configured(configuration(open(), Map.of(), true)), Provisioning.DEFAULT);
+                plan(SampleTopologyBuilder.healthy().withConfiguration(configuration(withoutAuthentication(), Map.of(), true)), Provisioning.DEFAULT);
 
         assertThat(blockers(plan)).isEmpty();
         assertThat(steps(plan, EnsureSuperuser.class)).isEmpty();
@@ -96,7 +96,7 @@ class OrdinaryClusterPlanTest {
     @Test
     void aMissingPasswordOfConvoysSuperuserBlocks() {
         assertThat(blockers(plan(
-                        RingMaker.healthy().configured(configuration(secured(), Map.of(), true)),
+                        SampleTopologyBuilder.healthy().withConfiguration(configuration(withAuthentication(), Map.of(), true)),
                         Provisioning.DEFAULT)))
                 .singleElement()
                 .asString()
@@ -106,10 +106,10 @@ class OrdinaryClusterPlanTest {
     @Test
     void limitedRolesAreNamedAndExtendedBeforeTheClientsMove() {
         ClusterConfiguration limited = configuration(
-                secured("network_authorizer=CassandraNetworkAuthorizer"),
+                withAuthentication("network_authorizer=CassandraNetworkAuthorizer"),
                 Map.of("billing", Set.of("dc_old"), "far", Set.of("asia")),
                 false);
-        ChangePlan plan = plan(RingMaker.healthy().configured(limited), Provisioning.DEFAULT);
+        ChangePlan plan = plan(SampleTopologyBuilder.healthy().withConfiguration(limited), Provisioning.DEFAULT);
 
         assertThat(plan.findings())
                 .extracting(Finding::subject)
@@ -125,8 +125,8 @@ class OrdinaryClusterPlanTest {
     @Test
     void newNodesAreNoSeedsWhereTheyCouldBringBackTheDroppedDefaultRole() {
         ClusterConfiguration dropped = new ClusterConfiguration(
-                Map.of("127.0.1.1", secured()), Map.of(), Map.of(), Map.of(), Set.of(), false, true);
-        ChangePlan plan = plan(RingMaker.healthy().configured(dropped), Provisioning.DEFAULT);
+                Map.of("127.0.1.1", withAuthentication()), Map.of(), Map.of(), Map.of(), Set.of(), false, true);
+        ChangePlan plan = plan(SampleTopologyBuilder.healthy().withConfiguration(dropped), Provisioning.DEFAULT);
 
         assertThat(steps(plan, ProvisionNodes.class).get(0).settings())
                 .containsEntry("seeds", "127.0.1.1,127.0.1.2,127.0.1.3");
@@ -136,7 +136,7 @@ class OrdinaryClusterPlanTest {
     @Test
     void aNewNodeThatDidNotGetTheChosenVersionIsNamed() {
         ChangePlan plan = plan(
-                ring(secured()).and(TestClusters.members("dc_new", 2, 1)),
+                ring(withAuthentication()).addMembers(TestClusters.members("dc_new", 2, 1)),
                 new Provisioning(Optional.empty(), Optional.of("5.0.10"), Map.of()));
 
         assertThat(plan.findings())
@@ -146,7 +146,7 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void aCloudsSnitchIsNotHandedOn() {
-        ChangePlan plan = plan(ring(secured("endpoint_snitch=Ec2Snitch")).placedBy("Ec2Snitch"), Provisioning.DEFAULT);
+        ChangePlan plan = plan(ring(withAuthentication("endpoint_snitch=Ec2Snitch")).withSnitch("Ec2Snitch"), Provisioning.DEFAULT);
 
         assertThat(steps(plan, ProvisionNodes.class).get(0).settings())
                 .containsEntry("endpoint_snitch", "GossipingPropertyFileSnitch");
@@ -157,7 +157,7 @@ class OrdinaryClusterPlanTest {
     @Test
     void oldNodesThatDisagreeOnAuthenticationBlock() {
         ClusterConfiguration mixed = new ClusterConfiguration(
-                Map.of("127.0.1.1", secured(), "127.0.1.2", open(), "127.0.1.3", open()),
+                Map.of("127.0.1.1", withAuthentication(), "127.0.1.2", withoutAuthentication(), "127.0.1.3", withoutAuthentication()),
                 Map.of(),
                 Map.of(),
                 Map.of(),
@@ -165,7 +165,7 @@ class OrdinaryClusterPlanTest {
                 false,
                 false);
 
-        assertThat(blockers(plan(RingMaker.healthy().configured(mixed), Provisioning.DEFAULT)))
+        assertThat(blockers(plan(SampleTopologyBuilder.healthy().withConfiguration(mixed), Provisioning.DEFAULT)))
                 .anyMatch(blocker -> blocker.contains("127.0.1.1 has PasswordAuthenticator"));
     }
 
@@ -174,7 +174,7 @@ class OrdinaryClusterPlanTest {
         ClusterConfiguration refused = new ClusterConfiguration(
                 Map.of(), Map.of("127.0.1.1", "no SELECT permission"), Map.of(), Map.of(), Set.of(), false, false);
 
-        assertThat(blockers(plan(RingMaker.healthy().configured(refused), Provisioning.DEFAULT)))
+        assertThat(blockers(plan(SampleTopologyBuilder.healthy().withConfiguration(refused), Provisioning.DEFAULT)))
                 .singleElement()
                 .asString()
                 .contains("no SELECT permission");
@@ -203,7 +203,7 @@ class OrdinaryClusterPlanTest {
             commitlog_segment_size | 16MiB | twice max_mutation_size
             """)
     void anImpossibleSettingBlocksWithItsReason(String key, String value, String reason) {
-        assertThat(blockers(plan(ring(secured()), choosing(Map.of(key, value)))))
+        assertThat(blockers(plan(ring(withAuthentication()), choosing(Map.of(key, value)))))
                 .singleElement()
                 .asString()
                 .contains("target.settings.", reason);
@@ -211,10 +211,10 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void authenticationCannotBeTurnedOnButOffWithAWarning() {
-        assertThat(blockers(plan(ring(open()), choosing(Map.of("authenticator", "PasswordAuthenticator")))))
+        assertThat(blockers(plan(ring(withoutAuthentication()), choosing(Map.of("authenticator", "PasswordAuthenticator")))))
                 .hasSize(1);
         ChangePlan opened = plan(
-                ring(secured()),
+                ring(withAuthentication()),
                 choosing(Map.of("authenticator", "AllowAllAuthenticator", "authorizer", "AllowAllAuthorizer")));
 
         assertThat(blockers(opened)).isEmpty();
@@ -224,7 +224,7 @@ class OrdinaryClusterPlanTest {
     @ParameterizedTest
     @CsvSource({"4.1.10, does not support streaming", "6.0.0, does not support streaming", "5.0.2, may not know"})
     void anotherMajorVersionOrAnOlderPatchBlocks(String version, String reason) {
-        assertThat(blockers(plan(ring(secured()), new Provisioning(Optional.empty(), Optional.of(version), Map.of()))))
+        assertThat(blockers(plan(ring(withAuthentication()), new Provisioning(Optional.empty(), Optional.of(version), Map.of()))))
                 .singleElement()
                 .asString()
                 .contains("target.version", reason);
@@ -246,7 +246,7 @@ class OrdinaryClusterPlanTest {
                 List.of(),
                 List.of());
         ChangePlan plan = plan(
-                ring(secured()).and(List.of(remote)),
+                ring(withAuthentication()).addMembers(List.of(remote)),
                 new Provisioning(Optional.empty(), Optional.of("5.0.10"), Map.of()));
 
         assertThat(blockers(plan)).isEmpty();
@@ -257,8 +257,8 @@ class OrdinaryClusterPlanTest {
         return new Provisioning(Optional.empty(), Optional.empty(), settings);
     }
 
-    private static RingMaker ring(EffectiveSettings settings) {
-        return RingMaker.healthy().configured(configuration(settings, Map.of(), false));
+    private static SampleTopologyBuilder ring(EffectiveSettings settings) {
+        return SampleTopologyBuilder.healthy().withConfiguration(configuration(settings, Map.of(), false));
     }
 
     private static ClusterConfiguration configuration(
@@ -267,14 +267,14 @@ class OrdinaryClusterPlanTest {
                 Map.of("127.0.1.1", settings), Map.of(), Map.of(), limitedRoles, Set.of(), ownPasswordMissing, false);
     }
 
-    private static ChangePlan plan(RingMaker ring, Provisioning choices) {
+    private static ChangePlan plan(SampleTopologyBuilder ring, Provisioning choices) {
         CassandraCluster orders = TestClusters.orders();
         Cluster cluster = new CassandraCluster(
                 orders.profile(),
                 orders.datacenters(),
                 orders.access(),
                 orders.target().map(target -> target.withProvisioning(choices)));
-        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.made()));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.build()));
     }
 
     private static <S> List<S> steps(ChangePlan plan, Class<S> kind) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.execution.run.Outcome;
@@ -24,26 +24,26 @@ class PreflightHandlerTest {
 
     @Test
     void everyNodesRequestsAreCountedTwice() {
-        RingMaker ring = RingMaker.healthy();
+        SampleTopologyBuilder ring = SampleTopologyBuilder.healthy();
 
-        assertThat(look(ring.requests(Map.of("127.0.1.1", LOCAL, "127.0.1.2", LOCAL))))
+        assertThat(look(ring.withRequestRates(Map.of("127.0.1.1", LOCAL, "127.0.1.2", LOCAL))))
                 .isInstanceOf(Outcome.Waiting.class);
-        assertThat(look(ring.requests(Map.of("127.0.1.1", LOCAL, "127.0.1.2", LOCAL, "127.0.1.3", LOCAL))))
+        assertThat(look(ring.withRequestRates(Map.of("127.0.1.1", LOCAL, "127.0.1.2", LOCAL, "127.0.1.3", LOCAL))))
                 .isInstanceOf(Outcome.Done.class);
     }
 
     /** Nobody gets in there before they have a replica of {@code system_auth}. */
     @Test
     void theNewNodesRequestsAreNotWaitedFor() {
-        RingMaker ring = RingMaker.healthy().and(TestClusters.members("dc_new", 2, 3));
+        SampleTopologyBuilder ring = SampleTopologyBuilder.healthy().addMembers(TestClusters.members("dc_new", 2, 3));
 
-        assertThat(look(ring.requests(Map.of("127.0.1.1", LOCAL, "127.0.1.2", LOCAL, "127.0.1.3", LOCAL))))
+        assertThat(look(ring.withRequestRates(Map.of("127.0.1.1", LOCAL, "127.0.1.2", LOCAL, "127.0.1.3", LOCAL))))
                 .isInstanceOf(Outcome.Done.class);
     }
 
-    private static Outcome look(RingMaker ring) {
+    private static Outcome look(SampleTopologyBuilder ring) {
         PreflightHandler handler =
-                new PreflightHandler(cluster -> ring.made(), new PreflightChecks(TestClusters.POLICY));
+                new PreflightHandler(cluster -> ring.build(), new PreflightChecks(TestClusters.POLICY));
         Instant now = Instant.parse("2026-11-20T12:00:00Z");
         return handler.advance(
                 new Preflight("dc_old", "dc_new"),

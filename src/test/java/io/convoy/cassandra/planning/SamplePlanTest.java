@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
-import io.convoy.cassandra.ring.WrittenTopology;
+import io.convoy.cassandra.ring.TopologyYaml;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
@@ -60,7 +60,7 @@ class SamplePlanTest {
     private static ChangePlan planned() throws IOException {
         Fleet fleet = demo();
         Cluster orders = fleet.clusters().get(0);
-        Topology ring = WrittenTopology.read("demo-topology.yaml");
+        Topology ring = TopologyYaml.read("demo-topology.yaml");
         return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan(fleet.name(), orders, Optional.of(ring));
     }
 

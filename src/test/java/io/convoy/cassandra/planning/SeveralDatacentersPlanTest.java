@@ -53,9 +53,9 @@ class SeveralDatacentersPlanTest {
     void inTheEndBothAreWhereTheyShallBeWithTheReplicasThatTheyHad() {
         ReplicationModel model = ReplicationModel.of(ring);
 
-        plan.steps().forEach(step -> model.take(step.apply()));
+        plan.steps().forEach(step -> model.applyStep(step.apply()));
 
-        assertThat(model.nodes).isEqualTo(Map.of("dc_new", 3, "dc_new2", 2));
+        assertThat(model.nodeCounts).isEqualTo(Map.of("dc_new", 3, "dc_new2", 2));
         assertThat(model.keyspaces)
                 .isEqualTo(Map.of(
                         "system_auth", TestClusters.perDatacenter("dc_new", 3, "dc_new2", 2),
@@ -71,14 +71,14 @@ class SeveralDatacentersPlanTest {
         for (int reached = 0; reached <= last; reached++) {
             ReplicationModel model = ReplicationModel.of(ring);
             List<PlannedStep> taken = new ArrayList<>(plan.steps().subList(0, reached));
-            taken.forEach(step -> model.take(step.apply()));
+            taken.forEach(step -> model.applyStep(step.apply()));
             Collections.reverse(taken);
-            taken.forEach(step -> step.undo().step().ifPresent(model::take));
+            taken.forEach(step -> step.undo().step().ifPresent(model::applyStep));
 
             assertThat(model.keyspaces)
                     .as("after " + reached + " steps")
                     .isEqualTo(ReplicationModel.of(ring).keyspaces);
-            assertThat(model.nodes).isEqualTo(ReplicationModel.of(ring).nodes);
+            assertThat(model.nodeCounts).isEqualTo(ReplicationModel.of(ring).nodeCounts);
         }
     }
 
@@ -128,9 +128,9 @@ class SeveralDatacentersPlanTest {
         ChangePlan beside = plan(FIRST, TestClusters.target("dc_new2", 4, 2, Optional.empty()));
         ReplicationModel model = ReplicationModel.of(ring);
 
-        beside.steps().forEach(step -> model.take(step.apply()));
+        beside.steps().forEach(step -> model.applyStep(step.apply()));
 
-        assertThat(model.nodes.keySet()).containsExactly("dc_new", "dc_new2", "dc_old2");
+        assertThat(model.nodeCounts.keySet()).containsExactly("dc_new", "dc_new2", "dc_old2");
         assertThat(model.keyspaces.get("shop"))
                 .isEqualTo(TestClusters.perDatacenter("dc_new", 3, "dc_new2", 2, "dc_old2", 2));
     }

@@ -3,7 +3,7 @@ package io.convoy.cassandra.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.CassandraCluster;
@@ -26,12 +26,12 @@ class PreflightChecksTest {
 
     @Test
     void aHealthyRingHasNothingInItsWay() {
-        assertThat(found(RingMaker.healthy(), TestClusters.orders())).isEmpty();
+        assertThat(found(SampleTopologyBuilder.healthy(), TestClusters.orders())).isEmpty();
     }
 
     @Test
     void everyMoveRemindsOfTheHostsSettingsAndTheRoleThatStays() {
-        assertThat(judge(RingMaker.healthy(), TestClusters.orders()))
+        assertThat(judge(SampleTopologyBuilder.healthy(), TestClusters.orders()))
                 .allMatch(finding -> finding.severity() == Severity.NOTE)
                 .extracting(Finding::subject)
                 .containsExactly("settings", "roles", "quiet time");
@@ -41,28 +41,28 @@ class PreflightChecksTest {
         return Stream.of(
                 spoiled(
                         "a node is down",
-                        RingMaker.healthy().member("127.0.1.2", member -> member.down()),
+                        SampleTopologyBuilder.healthy().changeMember("127.0.1.2", member -> member.markDown()),
                         Severity.BLOCKER,
                         "node 127.0.1.2",
                         "It is down.",
                         "Start it, or remove it from the ring with 'nodetool removenode host-127.0.1.2'"),
                 spoiled(
                         "a node is leaving",
-                        RingMaker.healthy().member("127.0.1.3", member -> member.mode("LEAVING")),
+                        SampleTopologyBuilder.healthy().changeMember("127.0.1.3", member -> member.withMode("LEAVING")),
                         Severity.BLOCKER,
                         "node 127.0.1.3",
                         "Its mode is LEAVING, not NORMAL.",
                         "Wait until it is NORMAL"),
                 spoiled(
                         "a node's JMX does not answer",
-                        RingMaker.healthy().member("127.0.1.3", member -> member.mode("UNREACHABLE")),
+                        SampleTopologyBuilder.healthy().changeMember("127.0.1.3", member -> member.withMode("UNREACHABLE")),
                         Severity.BLOCKER,
                         "node 127.0.1.3",
                         "It is up, but its JMX does not answer Convoy.",
                         "Open its JMX port to Convoy"),
                 spoiled(
                         "there are several schema versions",
-                        RingMaker.healthy().schema("v2", "127.0.1.10", "127.0.1.9"),
+                        SampleTopologyBuilder.healthy().addSchemaVersion("v2", "127.0.1.10", "127.0.1.9"),
                         Severity.BLOCKER,
                         "schema",
                         "The nodes hold 2 schema versions: v1 on 127.0.1.1, 127.0.1.2, 127.0.1.3; v2 on 127.0.1.9,"
@@ -70,72 +70,72 @@ class PreflightChecksTest {
                         "Plan again in a minute. If they still differ"),
                 spoiled(
                         "a repair is running",
-                        RingMaker.healthy().member("127.0.1.1", member -> member.busyWith("Repair")),
+                        SampleTopologyBuilder.healthy().changeMember("127.0.1.1", member -> member.withActivities("Repair")),
                         Severity.BLOCKER,
                         "node 127.0.1.1",
                         "It is busy: Repair.",
                         "pause what starts it (such as Reaper's schedules)"),
                 spoiled(
                         "a rebuild is running",
-                        RingMaker.healthy().member("127.0.1.1", member -> member.busyWith("Rebuild", "Rebuild")),
+                        SampleTopologyBuilder.healthy().changeMember("127.0.1.1", member -> member.withActivities("Rebuild", "Rebuild")),
                         Severity.BLOCKER,
                         "node 127.0.1.1",
                         "It is busy: Rebuild.",
                         "Wait until it ends, or stop it"),
                 spoiled(
                         "the source is not in the ring",
-                        RingMaker.healthy()
-                                .members(TestClusters.members("DC_OLD", 1, 3))
-                                .keyspaces(),
+                        SampleTopologyBuilder.healthy()
+                                .withMembers(TestClusters.members("DC_OLD", 1, 3))
+                                .withKeyspaces(),
                         Severity.BLOCKER,
                         "datacenter dc_old",
                         "No node of the ring is in it. The ring has DC_OLD.",
                         "names are case-sensitive"),
                 spoiled(
                         "the ring has another number of nodes than the inventory",
-                        RingMaker.healthy().members(TestClusters.members("dc_old", 1, 4)),
+                        SampleTopologyBuilder.healthy().withMembers(TestClusters.members("dc_old", 1, 4)),
                         Severity.WARNING,
                         "datacenter dc_old",
                         "The ring has 4 nodes in it, the inventory 3.",
                         "The plan uses what the ring says"),
                 spoiled(
                         "the snitch knows no datacenters",
-                        RingMaker.healthy().placedBy("SimpleSnitch"),
+                        SampleTopologyBuilder.healthy().withSnitch("SimpleSnitch"),
                         Severity.BLOCKER,
                         "snitch",
                         "SimpleSnitch ignores datacenters: the new nodes would count as nodes of the old datacenter.",
                         "Change every node to GossipingPropertyFileSnitch"),
                 spoiled(
                         "the snitch takes the datacenter from the cloud",
-                        RingMaker.healthy().placedBy("Ec2Snitch"),
+                        SampleTopologyBuilder.healthy().withSnitch("Ec2Snitch"),
                         Severity.WARNING,
                         "snitch",
                         "Ec2Snitch takes datacenter and rack from its cloud, not from the inventory.",
                         "The new nodes get GossipingPropertyFileSnitch instead"),
                 spoiled(
                         "the snitch does not listen to the new nodes",
-                        RingMaker.healthy().placedBy("PropertyFileSnitch"),
+                        SampleTopologyBuilder.healthy().withSnitch("PropertyFileSnitch"),
                         Severity.BLOCKER,
                         "snitch",
                         "PropertyFileSnitch places every node that its file does not list in a default datacenter, whatever that node says.",
                         "Change every node to GossipingPropertyFileSnitch"),
                 spoiled(
                         "the snitch is nobody's",
-                        RingMaker.healthy().placedBy("MySnitch"),
+                        SampleTopologyBuilder.healthy().withSnitch("MySnitch"),
                         Severity.WARNING,
                         "snitch",
                         "Convoy does not know MySnitch.",
                         "Make sure that it will place the new nodes in dc_new"),
                 spoiled(
                         "the partitioner is an old one",
-                        RingMaker.healthy().partitionedBy("RandomPartitioner"),
+                        SampleTopologyBuilder.healthy().withPartitioner("RandomPartitioner"),
                         Severity.BLOCKER,
                         "partitioner",
                         "The cluster uses RandomPartitioner; Convoy copies ranges of Murmur3Partitioner only.",
                         "Move the data to a new cluster"),
                 spoiled(
                         "an upgrade has stopped halfway",
-                        RingMaker.healthy().member("127.0.1.1", member -> member.version("5.0.8")),
+                        SampleTopologyBuilder.healthy().changeMember("127.0.1.1", member -> member.withVersion("5.0.8")),
                         Severity.BLOCKER,
                         "version",
                         "The nodes run 5.0.8, 5.0.9.",
@@ -173,7 +173,7 @@ class PreflightChecksTest {
                         "Move it before its upgrade"),
                 spoiled(
                         "a keyspace is on SimpleStrategy",
-                        withShop(TestClusters.simple(3)),
+                        withShop(TestClusters.simpleReplication(3)),
                         Severity.WARNING,
                         "keyspace shop",
                         "It is on SimpleStrategy, which ignores datacenters.",
@@ -181,7 +181,7 @@ class PreflightChecksTest {
                                 + " every row stays on the nodes where it is."),
                 spoiled(
                         "a keyspace is on SimpleStrategy and racks matter",
-                        withShop(TestClusters.simple(3)).members(TestClusters.members("dc_old", 1, 6)),
+                        withShop(TestClusters.simpleReplication(3)).withMembers(TestClusters.members("dc_old", 1, 6)),
                         Severity.WARNING,
                         "keyspace shop",
                         "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows"
@@ -211,8 +211,8 @@ class PreflightChecksTest {
                         "Make sure that the add-on that created it fills it again"),
                 spoiled(
                         "changes of a table are captured",
-                        RingMaker.healthy()
-                                .keyspaces(new Keyspace(
+                        SampleTopologyBuilder.healthy()
+                                .withKeyspaces(new Keyspace(
                                         "shop",
                                         TestClusters.perDatacenter("dc_old", 3),
                                         List.of(new Keyspace.Table("orders", 864_000, true, false)))),
@@ -245,8 +245,8 @@ class PreflightChecksTest {
                         "Nothing to do"),
                 spoiled(
                         "roles have one replica",
-                        RingMaker.healthy()
-                                .keyspaces(
+                        SampleTopologyBuilder.healthy()
+                                .withKeyspaces(
                                         TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 1))),
                         Severity.WARNING,
                         "keyspace system_auth",
@@ -273,7 +273,7 @@ class PreflightChecksTest {
                         "Set gc_grace_seconds to 864000"),
                 spoiled(
                         "there is no superuser but cassandra",
-                        RingMaker.healthy().superusers("cassandra"),
+                        SampleTopologyBuilder.healthy().withSuperusers("cassandra"),
                         Severity.WARNING,
                         "roles",
                         "There is no superuser but 'cassandra', which cannot log in while half of all replicas of"
@@ -282,18 +282,18 @@ class PreflightChecksTest {
                                 + " env:CONVOY_CASSANDRA_PASSWORD holds its password."),
                 spoiled(
                         "the roles cannot be read",
-                        RingMaker.healthy().superusers(),
+                        SampleTopologyBuilder.healthy().withSuperusers(),
                         Severity.WARNING,
                         "roles",
                         "Convoy found no superuser that can log in: it may not read the roles.",
                         "Name a superuser under 'access.credentials'"),
                 spoiled(
                         "clients are superusers",
-                        RingMaker.healthy()
-                                .client("loader", true)
-                                .client("loader", true)
-                                .client("shop", false)
-                                .client("convoy_admin", true),
+                        SampleTopologyBuilder.healthy()
+                                .addClient("loader", true)
+                                .addClient("loader", true)
+                                .addClient("shop", false)
+                                .addClient("convoy_admin", true),
                         Severity.WARNING,
                         "role loader",
                         "Clients are connected as this superuser. Guardrails do not apply to superusers, and neither"
@@ -302,8 +302,8 @@ class PreflightChecksTest {
                         "Give these clients a role without SUPERUSER"),
                 spoiled(
                         "clients use QUORUM",
-                        RingMaker.healthy()
-                                .requests(Map.of(
+                        SampleTopologyBuilder.healthy()
+                                .withRequestRates(Map.of(
                                         "127.0.1.10", Map.of("Read-QUORUM", 7L, "Read-LOCAL_QUORUM", 100L),
                                         "127.0.1.9", Map.of("Write-QUORUM", 1_234L))),
                         Severity.BLOCKER,
@@ -315,7 +315,7 @@ class PreflightChecksTest {
                         "Set these clients to LOCAL_QUORUM, with dc_old as their local datacenter"),
                 spoiled(
                         "clients use ALL",
-                        RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("Write-ALL", 60L))),
+                        SampleTopologyBuilder.healthy().withRequestRates(Map.of("127.0.1.1", Map.of("Write-ALL", 60L))),
                         Severity.BLOCKER,
                         "clients",
                         "They use ALL (127.0.1.1: at least 10 requests a minute), which waits for every replica in all"
@@ -323,7 +323,7 @@ class PreflightChecksTest {
                         "to LOCAL_QUORUM"),
                 spoiled(
                         "clients use ONE",
-                        RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("Read-ONE", 90L, "Read/system", 20L))),
+                        SampleTopologyBuilder.healthy().withRequestRates(Map.of("127.0.1.1", Map.of("Read-ONE", 90L, "Read/system", 20L))),
                         Severity.WARNING,
                         "clients",
                         "They use ONE (127.0.1.1), which new, still empty replicas may"
@@ -331,8 +331,8 @@ class PreflightChecksTest {
                         "to LOCAL_ONE"),
                 spoiled(
                         "clients use lightweight transactions",
-                        RingMaker.healthy()
-                                .requests(Map.of("127.0.1.1", Map.of("CASWrite", 250L, "Prepare/shop", 250L))),
+                        SampleTopologyBuilder.healthy()
+                                .withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 250L, "Prepare/shop", 250L))),
                         Severity.WARNING,
                         "clients",
                         "Clients have used lightweight transactions in the keyspace shop since a node was started. At"
@@ -341,16 +341,16 @@ class PreflightChecksTest {
                         "the plan moves all clients at once"),
                 spoiled(
                         "requests were counted once",
-                        RingMaker.healthy().countedOnce(),
+                        SampleTopologyBuilder.healthy().withUnknownClientUsage(),
                         Severity.NOTE,
                         "clients",
                         "Their consistency levels are not known yet: Convoy has counted their requests only once.",
                         "plan again in a minute"),
                 spoiled(
                         "a new node remembers a rebuild",
-                        RingMaker.healthy()
-                                .and(TestClusters.members("dc_new", 2, 3))
-                                .member("127.0.2.2", member -> member.remembers("shop", "billing", "shop")),
+                        SampleTopologyBuilder.healthy()
+                                .addMembers(TestClusters.members("dc_new", 2, 3))
+                                .changeMember("127.0.2.2", member -> member.withRebuiltKeyspaces("shop", "billing", "shop")),
                         Severity.BLOCKER,
                         "node 127.0.2.2",
                         "It lists ranges of billing, shop as already copied (system.available_ranges_v2). A rebuild"
@@ -358,24 +358,24 @@ class PreflightChecksTest {
                         "never TRUNCATE"),
                 spoiled(
                         "a new node's disk is too small",
-                        RingMaker.healthy()
-                                .and(TestClusters.members("dc_new", 2, 3))
-                                .member("127.0.2.2", member -> member.diskFree("149MiB")),
+                        SampleTopologyBuilder.healthy()
+                                .addMembers(TestClusters.members("dc_new", 2, 3))
+                                .changeMember("127.0.2.2", member -> member.withDiskFree("149MiB")),
                         Severity.BLOCKER,
                         "node 127.0.2.2",
                         "It has 149MiB free, and needs 150MiB for its share of 100MiB and for compaction.",
                         "Give it a larger disk, or plan more nodes."),
                 spoiled(
                         "the new datacenter has nodes that nobody named",
-                        RingMaker.healthy().and(TestClusters.members("dc_new", 2, 4)),
+                        SampleTopologyBuilder.healthy().addMembers(TestClusters.members("dc_new", 2, 4)),
                         Severity.BLOCKER,
                         "datacenter dc_new",
                         "The ring already has 4 nodes in it, the target 3.",
                         "List every node in the target"),
                 spoiled(
                         "an address is taken",
-                        RingMaker.healthy()
-                                .members(List.of(
+                        SampleTopologyBuilder.healthy()
+                                .withMembers(List.of(
                                         TestClusters.member("dc_old", "127.0.1.1", "r1"),
                                         TestClusters.member("dc_old", "127.0.1.2", "r2"),
                                         TestClusters.member("dc_old", "127.0.2.1", "r3"))),
@@ -400,8 +400,8 @@ class PreflightChecksTest {
 
     @Test
     void aVersionThatConvoyDoesNotMoveIsTheFirstThingThatAPlanSays() {
-        RingMaker sick = allRun("4.0.13")
-                .member("127.0.1.3", member -> member.version("4.0.13").down());
+        SampleTopologyBuilder sick = allRun("4.0.13")
+                .changeMember("127.0.1.3", member -> member.withVersion("4.0.13").markDown());
 
         assertThat(found(sick, TestClusters.orders()).get(0).subject()).isEqualTo("version");
     }
@@ -413,7 +413,7 @@ class PreflightChecksTest {
                 Map.of("cluster_name", "Orders Production", "partitioner", "Murmur3Partitioner"),
                 TestClusters.orders().access());
 
-        assertThat(found(RingMaker.healthy(), labelled))
+        assertThat(found(SampleTopologyBuilder.healthy(), labelled))
                 .containsExactly(new Finding(
                         Severity.BLOCKER,
                         "cluster_name",
@@ -426,7 +426,7 @@ class PreflightChecksTest {
     void aDatacenterWithFewerRacksThanReplicasIsAWarning() {
         CassandraCluster narrow = TestClusters.orders(TestClusters.targetInOneRack(3));
 
-        assertThat(found(RingMaker.healthy(), narrow))
+        assertThat(found(SampleTopologyBuilder.healthy(), narrow))
                 .extracting(Finding::message)
                 .containsExactly(
                         "It has 1 rack for up to 3 replicas, dc_old has 3: if one rack fails, a quorum may be lost.");
@@ -434,7 +434,7 @@ class PreflightChecksTest {
 
     @Test
     void theGravestComesFirst() {
-        RingMaker ring = withShop(TestClusters.simple(3)).member("127.0.1.2", member -> member.down());
+        SampleTopologyBuilder ring = withShop(TestClusters.simpleReplication(3)).changeMember("127.0.1.2", member -> member.markDown());
 
         assertThat(judge(ring, TestClusters.orders()))
                 .extracting(Finding::severity)
@@ -443,9 +443,9 @@ class PreflightChecksTest {
 
     @Test
     void aNodeThatCannotBeAskedIsNoSecondSchemaVersion() {
-        RingMaker ring = RingMaker.healthy()
-                .schema("UNREACHABLE", "127.0.1.3")
-                .member("127.0.1.3", member -> member.mode("UNREACHABLE"));
+        SampleTopologyBuilder ring = SampleTopologyBuilder.healthy()
+                .addSchemaVersion("UNREACHABLE", "127.0.1.3")
+                .changeMember("127.0.1.3", member -> member.withMode("UNREACHABLE"));
 
         assertThat(found(ring, TestClusters.orders()))
                 .extracting(Finding::subject)
@@ -453,38 +453,38 @@ class PreflightChecksTest {
     }
 
     private static Arguments spoiled(
-            String when, RingMaker ring, Severity severity, String subject, String message, String remedy) {
-        return Arguments.of(when, ring.made(), new Finding(severity, subject, message, remedy));
+            String when, SampleTopologyBuilder ring, Severity severity, String subject, String message, String remedy) {
+        return Arguments.of(when, ring.build(), new Finding(severity, subject, message, remedy));
     }
 
-    private static RingMaker withShop(Replication replication) {
-        return RingMaker.healthy()
-                .keyspaces(
+    private static SampleTopologyBuilder withShop(Replication replication) {
+        return SampleTopologyBuilder.healthy()
+                .withKeyspaces(
                         TestClusters.keyspace("system_auth", TestClusters.perDatacenter("dc_old", 3)),
                         TestClusters.keyspace("shop", replication));
     }
 
-    private static RingMaker withTables(Object... namesAndSeconds) {
+    private static SampleTopologyBuilder withTables(Object... namesAndSeconds) {
         List<Keyspace.Table> tables = new ArrayList<>();
         for (int i = 0; i < namesAndSeconds.length; i += 2) {
             tables.add(new Keyspace.Table((String) namesAndSeconds[i], (Integer) namesAndSeconds[i + 1], false, false));
         }
-        return RingMaker.healthy().keyspaces(new Keyspace("shop", TestClusters.perDatacenter("dc_old", 3), tables));
+        return SampleTopologyBuilder.healthy().withKeyspaces(new Keyspace("shop", TestClusters.perDatacenter("dc_old", 3), tables));
     }
 
-    private static RingMaker allRun(String version) {
-        return RingMaker.healthy()
-                .member("127.0.1.1", member -> member.version(version))
-                .member("127.0.1.2", member -> member.version(version))
-                .member("127.0.1.3", member -> member.version(version));
+    private static SampleTopologyBuilder allRun(String version) {
+        return SampleTopologyBuilder.healthy()
+                .changeMember("127.0.1.1", member -> member.withVersion(version))
+                .changeMember("127.0.1.2", member -> member.withVersion(version))
+                .changeMember("127.0.1.3", member -> member.withVersion(version));
     }
 
-    private static List<Finding> judge(RingMaker ring, CassandraCluster cluster) {
-        return new PreflightChecks(TestClusters.POLICY).collectFindings(ring.made(), cluster);
+    private static List<Finding> judge(SampleTopologyBuilder ring, CassandraCluster cluster) {
+        return new PreflightChecks(TestClusters.POLICY).collectFindings(ring.build(), cluster);
     }
 
-    private static List<Finding> found(RingMaker ring, CassandraCluster cluster) {
-        return found(ring.made(), cluster);
+    private static List<Finding> found(SampleTopologyBuilder ring, CassandraCluster cluster) {
+        return found(ring.build(), cluster);
     }
 
     /** Without the notes that every move has. */

@@ -3,7 +3,7 @@ package io.convoy.cassandra.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.RingMember;
-import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import java.time.Duration;
 import java.util.List;
@@ -40,11 +40,11 @@ class WorkRatesTest {
 
     private static DatacenterMigration move(int nodes, String load, String limit) {
         List<RingMember> members = TestClusters.members("dc_old", 1, nodes);
-        RingMaker ring = RingMaker.healthy().members(members).sendingAtMost(limit);
-        members.forEach(member -> ring.member(member.address(), changed -> changed.load(load)));
+        SampleTopologyBuilder ring = SampleTopologyBuilder.healthy().withMembers(members).withStreamLimit(limit);
+        members.forEach(member -> ring.changeMember(member.address(), changed -> changed.withLoad(load)));
         return CassandraClusterMigration.of(
                         TestClusters.orders(TestClusters.target(nodes, Optional.of("dc_old"))),
-                        Optional.of(ring.made()))
+                        Optional.of(ring.build()))
                 .firstMigration();
     }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
-import io.convoy.cassandra.leases.HeldLeases;
+import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -28,7 +28,7 @@ class PausedReaperTest {
 
     private static final RunId RUN = new RunId(new UUID(1, 2));
 
-    private final HeldLeases leases = new HeldLeases();
+    private final InMemoryLeases leases = new InMemoryLeases();
     private ScriptedReaper server;
 
     @BeforeEach
@@ -44,8 +44,8 @@ class PausedReaperTest {
     @Test
     void whatIsAtWorkRestsAndNothingElseIsResumedAfterwards() {
         Cluster cluster = cluster("env:REAPER");
-        try (MoveRig rig = rig(cluster)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.links());
+        try (CassandraRig rig = rig(cluster)) {
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
             ReaperClient reaper = paused.connectToSourceReaper(cluster).orElseThrow();
             String name = reaper.findClusterName("My Shop").orElseThrow();
 
@@ -68,8 +68,8 @@ class PausedReaperTest {
     @Test
     void theNewReaperGoesOnWhereTheOldOneCannotBeAsked() {
         Cluster before = cluster("env:REAPER");
-        try (MoveRig rig = rig(before)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.links());
+        try (CassandraRig rig = rig(before)) {
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
             ReaperClient old = paused.connectToSourceReaper(before).orElseThrow();
             paused.pauseActiveJobs(before, RUN, old, old.findClusterName("My Shop").orElseThrow());
             MigrationTarget target = new MigrationTarget(
@@ -94,8 +94,8 @@ class PausedReaperTest {
     @Test
     void whoeverIsNotLetInIsToldWhatToSet() {
         Cluster cluster = cluster("env:WRONG");
-        try (MoveRig rig = rig(cluster)) {
-            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.links());
+        try (CassandraRig rig = rig(cluster)) {
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
 
             assertThatThrownBy(() -> paused.connectToSourceReaper(cluster))
                     .isInstanceOf(UnreachableException.class)
@@ -103,8 +103,8 @@ class PausedReaperTest {
         }
     }
 
-    private static MoveRig rig(Cluster cluster) {
-        return new MoveRig(cluster, Map.of("REAPER", "operator:labor&atory", "WRONG", "operator:guesses"), Map.of());
+    private static CassandraRig rig(Cluster cluster) {
+        return new CassandraRig(cluster, Map.of("REAPER", "operator:labor&atory", "WRONG", "operator:guesses"), Map.of());
     }
 
     private Cluster cluster(String credentials) {

@@ -24,7 +24,7 @@ final class ScriptedReaper implements AutoCloseable {
 
     ScriptedReaper() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::handle);
+        server.createContext("/", this::handleRequest);
         server.start();
     }
 
@@ -44,47 +44,47 @@ final class ScriptedReaper implements AutoCloseable {
         return seeds;
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        String asked = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-        if (asked.equals("POST /login")) {
+    private void handleRequest(HttpExchange exchange) throws IOException {
+        String requestLine = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+        if (requestLine.equals("POST /login")) {
             String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            boolean known = form.equals("username=operator&password=labor%26atory");
-            answer(exchange, known ? 200 : 401, "{\"token\": \"" + TOKEN + "\"}");
+            boolean isValidLogin = form.equals("username=operator&password=labor%26atory");
+            sendResponse(exchange, isValidLogin ? 200 : 401, "{\"token\": \"" + TOKEN + "\"}");
         } else if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-            answer(exchange, 403, "");
+            sendResponse(exchange, 403, "");
         } else {
-            answer(exchange, 200, answered(asked));
+            sendResponse(exchange, 200, buildResponse(requestLine));
         }
     }
 
-    private String answered(String asked) {
-        String[] words = asked.split("[ /?=&]+", -1);
-        if (asked.equals("GET /cluster")) {
+    private String buildResponse(String requestLine) {
+        String[] segments = requestLine.split("[ /?=&]+", -1);
+        if (requestLine.equals("GET /cluster")) {
             return "[\"other\", \"my_shop\"]";
         }
-        if (asked.equals("GET /repair_schedule/cluster/my_shop")) {
-            return listed(schedules);
+        if (requestLine.equals("GET /repair_schedule/cluster/my_shop")) {
+            return toJsonArray(schedules);
         }
-        if (asked.equals("GET /repair_run/cluster/my_shop")) {
-            return listed(runs);
+        if (requestLine.equals("GET /repair_run/cluster/my_shop")) {
+            return toJsonArray(runs);
         }
-        if (asked.startsWith("PUT /repair_schedule/")) {
-            schedules.replace(words[2], words[4]);
-        } else if (asked.startsWith("PUT /repair_run/")) {
-            runs.replace(words[2], words[4]);
-        } else if (asked.startsWith("PUT /cluster/my_shop")) {
-            seeds.add(words[4]);
+        if (requestLine.startsWith("PUT /repair_schedule/")) {
+            schedules.replace(segments[2], segments[4]);
+        } else if (requestLine.startsWith("PUT /repair_run/")) {
+            runs.replace(segments[2], segments[4]);
+        } else if (requestLine.startsWith("PUT /cluster/my_shop")) {
+            seeds.add(segments[4]);
         }
         return "";
     }
 
-    private static String listed(Map<String, String> states) {
+    private static String toJsonArray(Map<String, String> states) {
         return states.entrySet().stream()
                 .map(state -> "{\"id\": \"" + state.getKey() + "\", \"state\": \"" + state.getValue() + "\"}")
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+    private static void sendResponse(HttpExchange exchange, int status, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);

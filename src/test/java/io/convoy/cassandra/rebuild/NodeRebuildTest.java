@@ -61,7 +61,7 @@ class NodeRebuildTest {
         ScriptedNode node = new ScriptedNode(tables, threads);
         OpenRebuildCall open = new OpenRebuildCall(CALL, NOON.minusSeconds(7_200), 0, NOON);
 
-        NodeRebuildRunner.NodeRebuildReport report = new NodeRebuildRunner(node.jmx(), node.views(), "dc_old", new RebuildCallTracker())
+        NodeRebuildRunner.NodeRebuildReport report = new NodeRebuildRunner(node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker())
                 .advance(Optional.of(open), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
 
         assertThat(report.completedCalls()).containsExactly(CALL);
@@ -89,7 +89,7 @@ class NodeRebuildTest {
 
     private NodeRebuildRunner.NodeRebuildReport advance() {
         ScriptedNode node = new ScriptedNode(this::table, threads);
-        return new NodeRebuildRunner(node.jmx(), node.views(), "dc_old", new RebuildCallTracker())
+        return new NodeRebuildRunner(node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker())
                 .advance(Optional.empty(), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
     }
 

@@ -21,27 +21,27 @@ import org.junit.jupiter.api.Test;
 class RebuildBenchmark {
 
     private static final long TERABYTE = 1_000_000_000_000L;
-    private static final double LIMIT = 24 * 1024 * 1024;
+    private static final double STREAM_BYTES_PER_SECOND = 24 * 1024 * 1024;
 
     @Test
-    void whatALookCosts() {
-        look(100, 16, 10 * TERABYTE);
-        look(48, 256, TERABYTE);
+    void costOfOnePoll() {
+        printPollCost(100, 16, 10 * TERABYTE);
+        printPollCost(48, 256, TERABYTE);
     }
 
-    private static void look(int nodes, int tokens, long bytes) {
+    private static void printPollCost(int nodes, int tokens, long bytes) {
         SimulatedRing ring = ring(nodes, tokens);
         SimulatedRebuild rebuild =
-                new SimulatedRebuild(ring, keyspaces(ring, 50, i -> bytes / 50), LIMIT, Integer.MAX_VALUE);
-        IntStream.range(0, 25).forEach(ignored -> rebuild.look(rebuild.targets()));
-        Iterator<String> each = rebuild.targets().iterator();
-        IntStream.range(0, 40).forEach(ignored -> rebuild.look(Set.of(each.next())));
+                new SimulatedRebuild(ring, keyspaces(ring, 50, i -> bytes / 50), STREAM_BYTES_PER_SECOND, Integer.MAX_VALUE);
+        IntStream.range(0, 25).forEach(ignored -> rebuild.poll(rebuild.targets()));
+        Iterator<String> targets = rebuild.targets().iterator();
+        IntStream.range(0, 40).forEach(ignored -> rebuild.poll(Set.of(targets.next())));
 
-        double[] quiet = IntStream.range(0, 41)
-                .mapToDouble(ignored -> rebuild.look(Set.of()).cpuMillis())
+        double[] idlePollMillis = IntStream.range(0, 41)
+                .mapToDouble(ignored -> rebuild.poll(Set.of()).cpuMillis())
                 .sorted()
                 .toArray();
-        SimulatedRebuild.Look busy = rebuild.look(Set.of(each.next()));
+        SimulatedRebuild.PollCost busyPoll = rebuild.poll(Set.of(targets.next()));
 
         System.out.printf(
                 Locale.ROOT,
@@ -50,32 +50,32 @@ class RebuildBenchmark {
                 nodes,
                 nodes,
                 tokens,
-                quiet[20],
-                busy.cpuMillis(),
-                busy.written() / 1024);
+                idlePollMillis[20],
+                busyPoll.cpuMillis(),
+                busyPoll.bytesWritten() / 1024);
     }
 
     @Test
     void howLongItTakes() {
-        length("100 + 100 nodes x 16 tokens, 10 TB each, 10 equal keyspaces", 100, 16, 100, i -> TERABYTE);
-        length("the same, a third of the nodes at a time", 100, 16, 33, i -> TERABYTE);
-        length("the same, 9 of 10 TB in one keyspace", 100, 16, 100, i -> i == 0 ? 9 * TERABYTE : TERABYTE / 9);
-        length("48 + 48 nodes x 256 tokens, 1 TB each, 10 equal keyspaces", 48, 256, 48, i -> TERABYTE / 10);
+        printDuration("100 + 100 nodes x 16 tokens, 10 TB each, 10 equal keyspaces", 100, 16, 100, i -> TERABYTE);
+        printDuration("the same, a third of the nodes at a time", 100, 16, 33, i -> TERABYTE);
+        printDuration("the same, 9 of 10 TB in one keyspace", 100, 16, 100, i -> i == 0 ? 9 * TERABYTE : TERABYTE / 9);
+        printDuration("48 + 48 nodes x 256 tokens, 1 TB each, 10 equal keyspaces", 48, 256, 48, i -> TERABYTE / 10);
     }
 
-    private static void length(String what, int nodes, int tokens, int atOnce, IntToLongFunction bytes) {
+    private static void printDuration(String label, int nodes, int tokens, int maxConcurrentNodes, IntToLongFunction bytes) {
         SimulatedRing ring = ring(nodes, tokens);
         List<KeyspaceToRebuild> keyspaces = keyspaces(ring, 10, bytes);
 
-        double seconds = new SimulatedRebuild(ring, keyspaces, LIMIT, atOnce).run();
+        double seconds = new SimulatedRebuild(ring, keyspaces, STREAM_BYTES_PER_SECOND, maxConcurrentNodes).runToCompletion();
 
         System.out.printf(
                 Locale.ROOT,
                 "%s: %.2f days, %.3f x the bound, %.3f x plain rebuild on all nodes at once%n",
-                what,
+                label,
                 seconds / 86_400,
-                seconds / StreamBounds.least(keyspaces, LIMIT),
-                seconds / StreamBounds.plain(keyspaces, LIMIT));
+                seconds / StreamBounds.minSecondsForConvoy(keyspaces, STREAM_BYTES_PER_SECOND),
+                seconds / StreamBounds.secondsForPlainRebuild(keyspaces, STREAM_BYTES_PER_SECOND));
     }
 
     private static SimulatedRing ring(int nodes, int tokens) {
@@ -83,9 +83,9 @@ class RebuildBenchmark {
     }
 
     private static List<KeyspaceToRebuild> keyspaces(SimulatedRing ring, int count, IntToLongFunction bytes) {
-        DefaultSourceAssignment usual = ring.reads(3, 3);
+        DefaultSourceAssignment assignment = ring.defaultAssignment(3, 3);
         return IntStream.range(0, count)
-                .mapToObj(i -> new KeyspaceToRebuild("keyspace_" + i, usual, bytes.applyAsLong(i)))
+                .mapToObj(i -> new KeyspaceToRebuild("keyspace_" + i, assignment, bytes.applyAsLong(i)))
                 .toList();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.cassandra.link.NodeBackoff;
 import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.RebuildPlan;
-import io.convoy.cassandra.streams.TestCopies;
-import io.convoy.execution.store.Remembered;
+import io.convoy.cassandra.streams.SampleRebuildKeyspaces;
+import io.convoy.execution.store.StepMemoryRoundTrip;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 class RebuildMemoryTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00.123Z");
-    private static final List<KeyspaceToRebuild> ORDERS = List.of(TestCopies.copy("orders", 24, 0));
+    private static final List<KeyspaceToRebuild> ORDERS = List.of(SampleRebuildKeyspaces.keyspaceToRebuild("orders", 24, 0));
     private static final Map<String, String> HOST_IDS = Map.of("t1", "host-1", "t2", "host-2", "t3", "host-3");
-    private static final Set<String> SOURCES = Set.copyOf(TestCopies.SOURCES);
+    private static final Set<String> SOURCES = Set.copyOf(SampleRebuildKeyspaces.SOURCES);
 
     /** The second node is at a call, the third one's last call has failed. */
     private static final RebuildMemory MEMORY = new RebuildMemory(
@@ -31,7 +31,7 @@ class RebuildMemoryTest {
 
     @Test
     void itIsTheSameAfterItWasWrittenAndRead() {
-        assertThat(Remembered.again(MEMORY, RebuildMemory.class)).isEqualTo(MEMORY);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(MEMORY, RebuildMemory.class)).isEqualTo(MEMORY);
         assertThat(new RebuildState(ORDERS, MEMORY, HOST_IDS).toMemory()).isEqualTo(MEMORY);
     }
 
@@ -59,7 +59,7 @@ class RebuildMemoryTest {
 
     @Test
     void whatAnOlderConvoyHasWrittenDownNeedNotBeStreamedAgain() {
-        String ring = TestCopies.fingerprint(ORDERS.get(0));
+        String ring = SampleRebuildKeyspaces.fingerprint(ORDERS.get(0));
         RebuildMemory old = new RebuildMemory(
                 List.of(
                         new RebuildMemory.LegacyStreamedRanges("t1", "host-1", "carts,orders", "s1", ring, "ffffff"),

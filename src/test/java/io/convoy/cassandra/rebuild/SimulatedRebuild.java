@@ -27,51 +27,51 @@ import java.util.TreeSet;
  */
 final class SimulatedRebuild {
 
-    private static final Instant BEGIN = Instant.parse("2026-01-05T00:00:00.123Z");
+    private static final Instant START_TIME = Instant.parse("2026-01-05T00:00:00.123Z");
     private static final double SECONDS_TO_NOTICE = 6;
 
-    private final RebuildNodes sides;
+    private final RebuildNodes rebuildNodes;
     private final Map<String, String> hostIds;
     private final Map<String, KeyspaceToRebuild> keyspaces = new HashMap<>();
-    private final List<KeyspaceToRebuild> copies;
+    private final List<KeyspaceToRebuild> keyspacesToRebuild;
     private final SimulatedStreams streams;
-    private final int nodesAtOnce;
-    private Optional<String> memory = Optional.empty();
+    private final int maxConcurrentNodes;
+    private Optional<String> storedMemory = Optional.empty();
 
     /** The CPU time of one poll, and the size of the memory and progress that it writes. */
-    record Look(double cpuMillis, int written) {}
+    record PollCost(double cpuMillis, int bytesWritten) {}
 
-    SimulatedRebuild(SimulatedRing ring, List<KeyspaceToRebuild> copies, double bytesPerSecond, int nodesAtOnce) {
-        this.sides = ring.sides();
+    SimulatedRebuild(SimulatedRing ring, List<KeyspaceToRebuild> keyspacesToRebuild, double bytesPerSecond, int maxConcurrentNodes) {
+        this.rebuildNodes = ring.rebuildNodes();
         this.hostIds = ring.hostIds();
-        this.copies = copies;
-        copies.forEach(copy -> keyspaces.put(copy.keyspace(), copy));
+        this.keyspacesToRebuild = keyspacesToRebuild;
+        keyspacesToRebuild.forEach(keyspace -> keyspaces.put(keyspace.keyspace(), keyspace));
         this.streams = new SimulatedStreams(bytesPerSecond);
-        this.nodesAtOnce = nodesAtOnce;
+        this.maxConcurrentNodes = maxConcurrentNodes;
     }
 
     /** Runs the rebuild to its end without storing step memory, and returns the simulated duration in seconds. */
-    double run() {
-        StreamedRanges ledger = new StreamedRanges(copies);
-        Map<String, RebuildCall> open = new TreeMap<>();
-        RebuildPlan plan = RebuildPlan.of(copies, ledger, sides.sources());
+    double runToCompletion() {
+        StreamedRanges ledger = new StreamedRanges(keyspacesToRebuild);
+        Map<String, RebuildCall> openCalls = new TreeMap<>();
+        RebuildPlan plan = RebuildPlan.of(keyspacesToRebuild, ledger, rebuildNodes.sources());
         while (!plan.isComplete()) {
             CallSchedule schedule = new CallSchedule(
                     plan,
                     ledger,
-                    open.values(),
+                    openCalls.values(),
                     RebuildSettings.DEFAULT.callSize().bytes());
             for (String target : plan.incompleteTargets()) {
-                if (!open.containsKey(target) && open.size() < nodesAtOnce) {
+                if (!openCalls.containsKey(target) && openCalls.size() < maxConcurrentNodes) {
                     schedule.nextCall(target).ifPresent(call -> {
-                        open.put(target, call);
-                        begin(call);
+                        openCalls.put(target, call);
+                        beginStreams(call);
                     });
                 }
             }
-            streams.untilSomebodyIsDone(SECONDS_TO_NOTICE)
-                    .forEach(target -> Optional.ofNullable(open.remove(target)).ifPresent(ledger::recordCompleted));
-            plan = RebuildPlan.of(copies, ledger, sides.sources());
+            streams.advanceUntilNodeFinishes(SECONDS_TO_NOTICE)
+                    .forEach(target -> Optional.ofNullable(openCalls.remove(target)).ifPresent(ledger::recordCompleted));
+            plan = RebuildPlan.of(keyspacesToRebuild, ledger, rebuildNodes.sources());
         }
         return streams.now();
     }
@@ -81,58 +81,58 @@ final class SimulatedRebuild {
      *
      * @param finishedNodes the nodes whose calls have ended since the last poll
      */
-    Look look(Set<String> done) {
-        long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        Instant now = BEGIN.plusSeconds((long) streams.now());
-        JsonStepMemory json = new JsonStepMemory(memory);
-        StepMemory<RebuildMemory> known = json.deserialize(RebuildMemory.class).orElseThrow();
-        RebuildState state = new RebuildState(copies, known.get().orElse(RebuildMemory.EMPTY), hostIds);
-        RebuildPlan plan = RebuildPlan.of(copies, state.ledger(), sides.sources());
+    PollCost poll(Set<String> finishedNodes) {
+        long cpuNanosBefore = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        Instant now = START_TIME.plusSeconds((long) streams.now());
+        JsonStepMemory json = new JsonStepMemory(storedMemory);
+        StepMemory<RebuildMemory> stepMemory = json.deserialize(RebuildMemory.class).orElseThrow();
+        RebuildState state = new RebuildState(keyspacesToRebuild, stepMemory.get().orElse(RebuildMemory.EMPTY), hostIds);
+        RebuildPlan plan = RebuildPlan.of(keyspacesToRebuild, state.ledger(), rebuildNodes.sources());
         CallSchedule schedule = new CallSchedule(
                 plan,
                 state.ledger(),
                 state.openCalls(),
                 RebuildSettings.DEFAULT.callSize().bytes());
         Map<String, NodeRebuildRunner.NodeRebuildReport> reports = new HashMap<>();
-        for (String target : state.selectActiveNodes(plan, sides.targets(), nodesAtOnce, now)) {
-            reports.put(target, report(target, done.contains(target), state, schedule, now));
+        for (String target : state.selectActiveNodes(plan, rebuildNodes.targets(), maxConcurrentNodes, now)) {
+            reports.put(target, simulateNodeReport(target, finishedNodes.contains(target), state, schedule, now));
         }
         reports.forEach((target, report) -> state.applyReport(target, report, now));
-        RebuildPlan left = done.isEmpty() ? plan : RebuildPlan.of(copies, state.ledger(), sides.sources());
-        RebuildSnapshot scene = new RebuildSnapshot(sides, copies, sides.targets(), hostIds, Optional.empty());
-        Progress progress = new RebuildProgress(left, scene, reports, Map.of()).toProgress();
-        known.set(state.toMemory());
-        memory = json.currentJson();
-        double millis = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before) / 1e6;
-        return new Look(millis, memory.orElse("").length() + progress.toString().length());
+        RebuildPlan remainingPlan = finishedNodes.isEmpty() ? plan : RebuildPlan.of(keyspacesToRebuild, state.ledger(), rebuildNodes.sources());
+        RebuildSnapshot snapshot = new RebuildSnapshot(rebuildNodes, keyspacesToRebuild, rebuildNodes.targets(), hostIds, Optional.empty());
+        Progress progress = new RebuildProgress(remainingPlan, snapshot, reports, Map.of()).toProgress();
+        stepMemory.set(state.toMemory());
+        storedMemory = json.currentJson();
+        double millis = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuNanosBefore) / 1e6;
+        return new PollCost(millis, storedMemory.orElse("").length() + progress.toString().length());
     }
 
     Set<String> targets() {
-        return new TreeSet<>(sides.targets());
+        return new TreeSet<>(rebuildNodes.targets());
     }
 
-    private NodeRebuildRunner.NodeRebuildReport report(
-            String target, boolean ended, RebuildState state, CallSchedule schedule, Instant now) {
-        Optional<OpenRebuildCall> open = Optional.ofNullable(state.openCallsByNode().get(target));
-        if (open.isPresent() && !ended) {
-            long received = (long) (1e6 * streams.now());
+    private NodeRebuildRunner.NodeRebuildReport simulateNodeReport(
+            String target, boolean hasEnded, RebuildState state, CallSchedule schedule, Instant now) {
+        Optional<OpenRebuildCall> openCall = Optional.ofNullable(state.openCallsByNode().get(target));
+        if (openCall.isPresent() && !hasEnded) {
+            long bytesReceived = (long) (1e6 * streams.now());
             return new NodeRebuildRunner.NodeRebuildReport(
-                    open.map(call -> call.withProgress(received, () -> false, now)), List.of(), List.of(), Optional.empty());
+                    openCall.map(call -> call.withProgress(bytesReceived, () -> false, now)), List.of(), List.of(), Optional.empty());
         }
-        Optional<RebuildCall> next = schedule.nextCall(target);
-        next.ifPresent(this::begin);
+        Optional<RebuildCall> nextCall = schedule.nextCall(target);
+        nextCall.ifPresent(this::beginStreams);
         return new NodeRebuildRunner.NodeRebuildReport(
-                next.map(call -> new OpenRebuildCall(call, now, 0, now)),
-                open.map(OpenRebuildCall::call).stream().toList(),
+                nextCall.map(call -> new OpenRebuildCall(call, now, 0, now)),
+                openCall.map(OpenRebuildCall::call).stream().toList(),
                 List.of(),
                 Optional.empty());
     }
 
-    private void begin(RebuildCall call) {
+    private void beginStreams(RebuildCall call) {
         KeyspaceToRebuild keyspace =
                 Optional.ofNullable(keyspaces.get(call.keyspace())).orElseThrow();
         call.bySource()
-                .forEach((source, ranges) -> streams.begin(
+                .forEach((source, ranges) -> streams.beginStream(
                         call.target(),
                         source,
                         ranges.stream().mapToDouble(keyspace::estimateRangeBytes).sum()));

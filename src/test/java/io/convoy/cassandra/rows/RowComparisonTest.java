@@ -3,7 +3,7 @@ package io.convoy.cassandra.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.rows.MovingTable.Place;
+import io.convoy.cassandra.rows.SimulatedReplicatedTable.RowPosition;
 import io.convoy.cassandra.rows.RowComparison.RowSources;
 import java.time.Duration;
 import java.util.Iterator;
@@ -22,7 +22,7 @@ class RowComparisonTest {
     private static final int HISTORIES = 300;
     private static final int PARTITIONS = 6;
     private static final int ROWS = 5;
-    private static final Place STILL = new Place(PARTITIONS, 3);
+    private static final RowPosition STILL = new RowPosition(PARTITIONS, 3);
 
     @Test
     void rowsThatOnlyMoveAreNeverDifferentAndAreDoneWithSoon() {
@@ -50,14 +50,14 @@ class RowComparisonTest {
             table.delete(place, "a");
             table.delete(place, "b");
             table.delete(place, "m");
-            table.pass(5_000);
+            table.advanceMillis(5_000);
             table.writeLeftOnly(place, "b", 77);
         });
     }
 
     @Test
     void aDeletedRowThatIsBackOnOneSideIsFound() {
-        planted(MovingTable::deleteLeftOnly);
+        planted(SimulatedReplicatedTable::deleteLeftOnly);
     }
 
     @Test
@@ -72,10 +72,10 @@ class RowComparisonTest {
 
     @Test
     void aSharedColumnThatOneSideLacksIsFound() {
-        planted((table, place) -> table.writeLeftOnly(new Place(place.partition(), MovingTable.SHARED), "s", 77));
+        planted((table, place) -> table.writeLeftOnly(new RowPosition(place.partition(), SimulatedReplicatedTable.STATIC_ROW), "s", 77));
     }
 
-    private static void planted(BiConsumer<MovingTable, Place> difference) {
+    private static void planted(BiConsumer<SimulatedReplicatedTable, RowPosition> difference) {
         for (int seed = 0; seed < HISTORIES / 3; seed++) {
             History history = new History(seed);
             difference.accept(history.table, STILL);
@@ -167,7 +167,7 @@ class RowComparisonTest {
     void whereAWholePartIsMissingItIsNotReadToItsEnd() {
         History history = new History(2);
         history.writes = false;
-        IntStream.range(100, 400).forEach(row -> history.table.writeLeftOnly(new Place(3, row), "a", 1));
+        IntStream.range(100, 400).forEach(row -> history.table.writeLeftOnly(new RowPosition(3, row), "a", 1));
         history.pass(5_000);
 
         history.untilItRests(Duration.ofMinutes(2));
@@ -180,28 +180,28 @@ class RowComparisonTest {
     private static final class History {
 
         private final Random random;
-        private final MovingTable table;
-        private final RowComparison comparison = new RowComparison(MovingTable.SHAPE);
+        private final SimulatedReplicatedTable table;
+        private final RowComparison comparison = new RowComparison(SimulatedReplicatedTable.LAYOUT);
         private SubrangeProgress progress = SubrangeProgress.notStarted();
         private boolean writes = true;
 
         History(int seed) {
             this.random = new Random(seed);
-            this.table = new MovingTable(random);
+            this.table = new SimulatedReplicatedTable(random);
             for (int partition = 0; partition <= PARTITIONS; partition++) {
                 for (int row = 0; row < ROWS; row++) {
                     for (String column : List.of("a", "b", "m")) {
-                        table.write(new Place(partition, row), column, 5);
+                        table.write(new RowPosition(partition, row), column, 5);
                     }
                 }
             }
-            table.pass(10_000);
+            table.advanceMillis(10_000);
         }
 
         /** Some rows are written all the time, and what is still is written in one column that nobody asks about. */
         void pass(long millis) {
             for (long passed = 0; passed < millis; passed += 50) {
-                table.pass(50);
+                table.advanceMillis(50);
                 if (writes) {
                     write();
                 }
@@ -209,13 +209,13 @@ class RowComparisonTest {
         }
 
         private void write() {
-            Place hot = new Place(random.nextInt(2), random.nextInt(2));
-            Place any = new Place(random.nextInt(PARTITIONS), random.nextInt(2 * ROWS));
+            RowPosition hot = new RowPosition(random.nextInt(2), random.nextInt(2));
+            RowPosition any = new RowPosition(random.nextInt(PARTITIONS), random.nextInt(2 * ROWS));
             table.write(hot, random.nextBoolean() ? "a" : "b", random.nextInt(100));
             switch (random.nextInt(8)) {
                 case 0 -> table.delete(any, "a");
                 case 1 -> table.write(any, "m", random.nextInt(100));
-                case 2 -> table.write(new Place(any.partition(), MovingTable.SHARED), "s", random.nextInt(100));
+                case 2 -> table.write(new RowPosition(any.partition(), SimulatedReplicatedTable.STATIC_ROW), "s", random.nextInt(100));
                 default -> table.write(any, "a", random.nextInt(100));
             }
         }
@@ -229,7 +229,7 @@ class RowComparisonTest {
         }
 
         void look(long deadlineNanos) {
-            progress = comparison.advance(progress, RING, table.sides(), table.now(), deadlineNanos);
+            progress = comparison.advance(progress, RING, table.rowSources(), table.now(), deadlineNanos);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.settings;
 
-import static io.convoy.cassandra.settings.TestSettings.secured;
+import static io.convoy.cassandra.settings.TestSettings.withAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -13,7 +13,7 @@ class EffectiveSettingsTest {
 
     @Test
     void anOrderRepeatsWhatMattersButNothingOfTheHostNoDefaultsAndNoFormerNames() {
-        assertThat(secured().portableSettings())
+        assertThat(withAuthentication().portableSettings())
                 .containsOnlyKeys(
                         "authenticator",
                         "authorizer",
@@ -31,12 +31,12 @@ class EffectiveSettingsTest {
                         "server_encryption_options.internode_encryption",
                         "storage_port",
                         "user_defined_functions_enabled");
-        assertThat(secured("read_request_timeout=8s").portableSettings()).containsEntry("read_request_timeout", "8s");
+        assertThat(withAuthentication("read_request_timeout=8s").portableSettings()).containsEntry("read_request_timeout", "8s");
     }
 
     @Test
     void passwordsThatCassandra41PrintsBecomeReferences() {
-        EffectiveSettings settings = secured(
+        EffectiveSettings settings = withAuthentication(
                 "client_encryption_options.enabled=true",
                 "client_encryption_options.keystore=/etc/ssl/node.p12",
                 "client_encryption_options.keystore_password={hunter2}",
@@ -55,7 +55,7 @@ class EffectiveSettingsTest {
 
     @Test
     void collectionsAreReadFromJavasFormAndFromJson() {
-        assertThat(secured(
+        assertThat(withAuthentication(
                                 "table_properties_warned=[comment, caching]",
                                 "read_consistency_levels_warned=[\"ALL\"]",
                                 "default_compaction.parameters={\"scaling_parameters\":\"T4, L10\"}",
@@ -73,7 +73,7 @@ class EffectiveSettingsTest {
 
     @Test
     void aDefaultClassIsOrderedWithItsParameters() {
-        assertThat(secured(
+        assertThat(withAuthentication(
                                 "audit_logging_options.logger.class_name=BinAuditLogger",
                                 "audit_logging_options.logger.parameters={a=b}")
                         .portableSettings())
@@ -82,7 +82,7 @@ class EffectiveSettingsTest {
 
     @Test
     void aReplacedValueTakesItsDependentsAlong() {
-        assertThat(secured("authenticator.parameters={a=b}")
+        assertThat(withAuthentication("authenticator.parameters={a=b}")
                         .withOverrides(Map.of("commitlog_sync", "batch", "authenticator", "Other"))
                         .values())
                 .doesNotContainKeys("commitlog_sync_period", "authenticator.parameters.a");
@@ -90,9 +90,9 @@ class EffectiveSettingsTest {
 
     @Test
     void theMajorityDecidesWhateverTheOrder() {
-        List<EffectiveSettings> nodes = List.of(secured("cdc_enabled=true"), secured(), secured());
+        List<EffectiveSettings> nodes = List.of(withAuthentication("cdc_enabled=true"), withAuthentication(), withAuthentication());
 
-        assertThat(EffectiveSettings.commonOf(nodes)).isEqualTo(secured());
+        assertThat(EffectiveSettings.commonOf(nodes)).isEqualTo(withAuthentication());
         assertThat(EffectiveSettings.commonOf(nodes.subList(0, 2)))
                 .isEqualTo(EffectiveSettings.commonOf(List.of(nodes.get(1), nodes.get(0))));
     }

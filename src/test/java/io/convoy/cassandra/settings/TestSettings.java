@@ -57,7 +57,7 @@ public final class TestSettings {
     private TestSettings() {}
 
     /** Returns the settings of a node with password authentication, overridden by the given {@code name=value} rows. */
-    public static EffectiveSettings secured(String... rows) {
+    public static EffectiveSettings withAuthentication(String... rows) {
         Map<String, Optional<String>> table = new TreeMap<>();
         Stream.concat(SECURED.lines(), Stream.of(rows))
                 .map(row -> row.split("=", 2))
@@ -66,7 +66,7 @@ public final class TestSettings {
     }
 
     /** Returns the settings of a node that configures neither an authenticator nor an authorizer. */
-    public static EffectiveSettings open() {
-        return secured("authenticator=null", "authenticator.class_name=null", "authorizer=null");
+    public static EffectiveSettings withoutAuthentication() {
+        return withAuthentication("authenticator=null", "authenticator.class_name=null", "authorizer=null");
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.streams;
 
-import static io.convoy.cassandra.streams.TestCopies.SOURCES;
-import static io.convoy.cassandra.streams.TestCopies.TARGETS;
-import static io.convoy.cassandra.streams.TestCopies.copy;
+import static io.convoy.cassandra.streams.SampleRebuildKeyspaces.SOURCES;
+import static io.convoy.cassandra.streams.SampleRebuildKeyspaces.TARGETS;
+import static io.convoy.cassandra.streams.SampleRebuildKeyspaces.keyspaceToRebuild;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.OwnedRange;
@@ -27,7 +27,7 @@ class RebuildPlanTest {
 
     @Test
     void withOneRackEachANodeMakesOneCallPerKeyspace() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0));
 
         Map<String, List<RebuildCall>> calls = calls(orders, new StreamedRanges(orders), ALL_UP, NO_LIMIT);
 
@@ -40,7 +40,7 @@ class RebuildPlanTest {
 
     @Test
     void aCallHasNoMoreBytesThanItMay() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0));
 
         List<RebuildCall> calls =
                 calls(orders, new StreamedRanges(orders), ALL_UP, 1_000).getOrDefault("t1", List.of());
@@ -50,7 +50,7 @@ class RebuildPlanTest {
 
     @Test
     void whatIsDoneIsNotPlannedAgainAndTheEndIsComplete() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         int calls = 0;
         RebuildPlan plan = RebuildPlan.of(orders, ledger, ALL_UP);
@@ -67,7 +67,7 @@ class RebuildPlanTest {
 
     @Test
     void whenASourceGoesDownTheRestIsReadFromOthersAndTheCoverHolds() {
-        KeyspaceToRebuild orders = copy("orders", 24, 0);
+        KeyspaceToRebuild orders = keyspaceToRebuild("orders", 24, 0);
         StreamedRanges ledger = new StreamedRanges(List.of(orders));
         Map<String, Map<TokenRange, Set<String>>> reads = new TreeMap<>();
         calls(List.of(orders), ledger, ALL_UP, 1_000).values().forEach(calls -> {
@@ -86,14 +86,14 @@ class RebuildPlanTest {
             Map<String, Set<String>> ofRange = TARGETS.stream()
                     .collect(Collectors.toMap(target -> target, target -> reads.getOrDefault(target, Map.of())
                             .getOrDefault(owned.range(), Set.of())));
-            assertThat(orders.defaultAssignment().ring().createQuorumCover(owned, TestCopies.sides()).isSatisfiedBy(ofRange))
+            assertThat(orders.defaultAssignment().ring().createQuorumCover(owned, SampleRebuildKeyspaces.rebuildNodes()).isSatisfiedBy(ofRange))
                     .isTrue();
         }
     }
 
     @Test
     void withTwoSourcesDownItWaitsForThem() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 3, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 3, 0));
 
         RebuildPlan plan = RebuildPlan.of(orders, new StreamedRanges(orders), Set.of("s1"));
 
@@ -104,7 +104,7 @@ class RebuildPlanTest {
 
     @Test
     void theLedgerIsTheSameAfterItWasWrittenAndRead() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0), copy("carts", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0), keyspaceToRebuild("carts", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         calls(orders, ledger, ALL_UP, 1_000)
                 .getOrDefault("t2", List.of())
@@ -124,7 +124,7 @@ class RebuildPlanTest {
     @Test
     void whatIsCompleteTakesNextToNoRoomHoweverManyKeyspacesThereAre() {
         List<KeyspaceToRebuild> keyspaces = IntStream.range(0, 50)
-                .mapToObj(i -> copy("keyspace_" + i, 2_400, 0))
+                .mapToObj(i -> keyspaceToRebuild("keyspace_" + i, 2_400, 0))
                 .toList();
         StreamedRanges ledger = new StreamedRanges(keyspaces);
         calls(keyspaces, ledger, ALL_UP, NO_LIMIT).getOrDefault("t2", List.of()).forEach(ledger::recordCompleted);
@@ -140,11 +140,11 @@ class RebuildPlanTest {
 
     @Test
     void whatWasStreamedOnAnotherRingOrToAReplacedNodeCountsNoMore() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         calls(orders, ledger, ALL_UP, NO_LIMIT).values().forEach(calls -> calls.forEach(ledger::recordCompleted));
         StoredStreamedRanges written = ledger.toStored(HOST_IDS);
-        List<KeyspaceToRebuild> moved = List.of(copy("orders", 24, 5));
+        List<KeyspaceToRebuild> moved = List.of(keyspaceToRebuild("orders", 24, 5));
         Map<String, String> replaced = new HashMap<>(HOST_IDS);
         replaced.put("t2", "another");
 
@@ -157,7 +157,7 @@ class RebuildPlanTest {
 
     @Test
     void aCallIsTheSameAfterItWasWrittenAndReadUnlessTheRingHasChanged() {
-        List<KeyspaceToRebuild> orders = List.of(copy("orders", 24, 0));
+        List<KeyspaceToRebuild> orders = List.of(keyspaceToRebuild("orders", 24, 0));
         StreamedRanges ledger = new StreamedRanges(orders);
         RebuildCall call = calls(orders, ledger, Set.of("s1", "s3"), 1_000)
                 .getOrDefault("t2", List.of())
@@ -165,7 +165,7 @@ class RebuildPlanTest {
         Map<String, String> text = ledger.encodeCall(call);
 
         assertThat(ledger.decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS))).contains(call);
-        assertThat(new StreamedRanges(List.of(copy("orders", 24, 5)))
+        assertThat(new StreamedRanges(List.of(keyspaceToRebuild("orders", 24, 5)))
                         .decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS)))
                 .isEmpty();
     }

@@ -19,9 +19,9 @@ public final class SimulatedRing {
      * The cached source selections, keyed by replication factors. Selecting again for each of hundreds of rings would
      * take minutes.
      */
-    private static final Map<List<Integer>, SourceSelectionCache> CHOICES = new ConcurrentHashMap<>();
+    private static final Map<List<Integer>, SourceSelectionCache> SELECTION_CACHES = new ConcurrentHashMap<>();
 
-    private final TreeMap<Long, String> owners = new TreeMap<>();
+    private final TreeMap<Long, String> tokenOwners = new TreeMap<>();
     private final Map<String, String> racks = new HashMap<>();
     private final Set<String> sources = new HashSet<>();
     private final Set<String> targets = new HashSet<>();
@@ -30,22 +30,22 @@ public final class SimulatedRing {
     public record Layout(int nodes, int tokens, int racks) {}
 
     public SimulatedRing(Layout source, Layout target, Random random) {
-        add("10.0.0.", source, sources, random);
-        add("10.0.1.", target, targets, random);
+        addDatacenter("10.0.0.", source, sources, random);
+        addDatacenter("10.0.1.", target, targets, random);
     }
 
-    private void add(String net, Layout layout, Set<String> nodes, Random random) {
+    private void addDatacenter(String addressPrefix, Layout layout, Set<String> nodes, Random random) {
         for (int i = 0; i < layout.nodes(); i++) {
-            String node = net + i;
+            String node = addressPrefix + i;
             nodes.add(node);
             racks.put(node, "r" + i % layout.racks());
             for (int token = 0; token < layout.tokens(); token++) {
-                owners.put(random.nextLong(), node);
+                tokenOwners.put(random.nextLong(), node);
             }
         }
     }
 
-    public RebuildNodes sides() {
+    public RebuildNodes rebuildNodes() {
         return new RebuildNodes(sources, targets, racks);
     }
 
@@ -55,66 +55,66 @@ public final class SimulatedRing {
         return hostIds;
     }
 
-    public DefaultSourceAssignment reads(int sourceFactor, int targetFactor) {
-        SourceSelectionCache choices =
-                CHOICES.computeIfAbsent(List.of(sourceFactor, targetFactor), ignored -> new SourceSelectionCache());
-        return new DefaultSourceAssignment(replicas(sourceFactor, targetFactor), sides(), choices);
+    public DefaultSourceAssignment defaultAssignment(int sourceFactor, int targetFactor) {
+        SourceSelectionCache selectionCache =
+                SELECTION_CACHES.computeIfAbsent(List.of(sourceFactor, targetFactor), ignored -> new SourceSelectionCache());
+        return new DefaultSourceAssignment(replicaRing(sourceFactor, targetFactor), rebuildNodes(), selectionCache);
     }
 
-    ReplicaRing replicas(int sourceFactor, int targetFactor) {
-        List<Long> tokens = new ArrayList<>(owners.keySet());
-        List<String> nodes = new ArrayList<>(owners.values());
+    ReplicaRing replicaRing(int sourceFactor, int targetFactor) {
+        List<Long> tokens = new ArrayList<>(tokenOwners.keySet());
+        List<String> nodes = new ArrayList<>(tokenOwners.values());
         List<OwnedRange> ranges = new ArrayList<>();
-        int sourceRacks = racksOf(sources);
-        int targetRacks = racksOf(targets);
+        int sourceRacks = countRacks(sources);
+        int targetRacks = countRacks(targets);
         for (int i = 0; i < tokens.size(); i++) {
-            Placement ofSource = new Placement(sources, sourceFactor, sourceRacks);
-            Placement ofTarget = new Placement(targets, targetFactor, targetRacks);
+            ReplicaPicker sourcePicker = new ReplicaPicker(sources, sourceFactor, sourceRacks);
+            ReplicaPicker targetPicker = new ReplicaPicker(targets, targetFactor, targetRacks);
             List<String> replicas = new ArrayList<>();
-            for (int walked = 0; walked < nodes.size() && !(ofSource.isFull() && ofTarget.isFull()); walked++) {
-                String node = nodes.get((i + walked) % nodes.size());
-                if (ofSource.takes(node) || ofTarget.takes(node)) {
+            for (int offset = 0; offset < nodes.size() && !(sourcePicker.isFull() && targetPicker.isFull()); offset++) {
+                String node = nodes.get((i + offset) % nodes.size());
+                if (sourcePicker.tryAdd(node) || targetPicker.tryAdd(node)) {
                     replicas.add(node);
                 }
             }
-            Long left = tokens.get((i + tokens.size() - 1) % tokens.size());
+            Long startToken = tokens.get((i + tokens.size() - 1) % tokens.size());
             ranges.add(
-                    new OwnedRange(new TokenRange(left.toString(), tokens.get(i).toString()), replicas));
+                    new OwnedRange(new TokenRange(startToken.toString(), tokens.get(i).toString()), replicas));
         }
         return new ReplicaRing(sourceFactor, targetFactor, ranges);
     }
 
-    private int racksOf(Set<String> members) {
+    private int countRacks(Set<String> members) {
         return (int) members.stream().map(racks::get).distinct().count();
     }
 
     /** Picks one datacenter's replicas for one token range, spread over as many racks as possible. */
-    private final class Placement {
+    private final class ReplicaPicker {
         private final Set<String> members;
-        private final Set<String> taken = new HashSet<>();
-        private final Set<String> ofRacks = new HashSet<>();
-        private final int wanted;
-        private int repeats;
+        private final Set<String> pickedNodes = new HashSet<>();
+        private final Set<String> usedRacks = new HashSet<>();
+        private final int replicaCount;
+        private int allowedRackRepeats;
 
-        Placement(Set<String> members, int factor, int rackCount) {
+        ReplicaPicker(Set<String> members, int factor, int rackCount) {
             this.members = members;
-            this.wanted = Math.min(factor, members.size());
-            this.repeats = Math.max(0, wanted - rackCount);
+            this.replicaCount = Math.min(factor, members.size());
+            this.allowedRackRepeats = Math.max(0, replicaCount - rackCount);
         }
 
         boolean isFull() {
-            return taken.size() == wanted;
+            return pickedNodes.size() == replicaCount;
         }
 
-        boolean takes(String node) {
-            if (isFull() || !members.contains(node) || taken.contains(node)) {
+        boolean tryAdd(String node) {
+            if (isFull() || !members.contains(node) || pickedNodes.contains(node)) {
                 return false;
             }
-            boolean another = ofRacks.add(String.valueOf(racks.get(node)));
-            if (!another && repeats-- <= 0) {
+            boolean isNewRack = usedRacks.add(String.valueOf(racks.get(node)));
+            if (!isNewRack && allowedRackRepeats-- <= 0) {
                 return false;
             }
-            return taken.add(node);
+            return pickedNodes.add(node);
         }
     }
 }

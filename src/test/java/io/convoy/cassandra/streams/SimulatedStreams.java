@@ -12,10 +12,10 @@ public final class SimulatedStreams {
 
     private final double bytesPerSecond;
     private final Map<String, Source> sources = new HashMap<>();
-    private final Map<String, Integer> reading = new HashMap<>();
+    private final Map<String, Integer> sessionsByTarget = new HashMap<>();
     private double now;
 
-    private record Session(String target, double endsAt) {}
+    private record Session(String target, double endsAtBytes) {}
 
     /**
      * A sending node. All its sessions receive at the same rate, so one running total of bytes per session determines
@@ -23,22 +23,22 @@ public final class SimulatedStreams {
      */
     private final class Source {
         private final PriorityQueue<Session> sessions =
-                new PriorityQueue<>(Comparator.comparingDouble(Session::endsAt));
-        private double given;
-        private double seen;
+                new PriorityQueue<>(Comparator.comparingDouble(Session::endsAtBytes));
+        private double bytesPerSession;
+        private double updatedAt;
 
-        void look() {
+        void updateProgress() {
             if (!sessions.isEmpty()) {
-                given += (now - seen) * bytesPerSecond / sessions.size();
+                bytesPerSession += (now - updatedAt) * bytesPerSecond / sessions.size();
             }
-            seen = now;
+            updatedAt = now;
         }
 
-        double nextEnd() {
-            Session first = sessions.peek();
-            return first == null
+        double nextSessionEnd() {
+            Session firstSession = sessions.peek();
+            return firstSession == null
                     ? Double.POSITIVE_INFINITY
-                    : seen + Math.max(0, first.endsAt() - given) * sessions.size() / bytesPerSecond;
+                    : updatedAt + Math.max(0, firstSession.endsAtBytes() - bytesPerSession) * sessions.size() / bytesPerSecond;
         }
     }
 
@@ -50,11 +50,11 @@ public final class SimulatedStreams {
         return now;
     }
 
-    public void begin(String target, String from, double bytes) {
-        Source source = sources.computeIfAbsent(from, ignored -> new Source());
-        source.look();
-        source.sessions.add(new Session(target, source.given + bytes));
-        reading.merge(target, 1, Integer::sum);
+    public void beginStream(String target, String sourceAddress, double bytes) {
+        Source source = sources.computeIfAbsent(sourceAddress, ignored -> new Source());
+        source.updateProgress();
+        source.sessions.add(new Session(target, source.bytesPerSession + bytes));
+        sessionsByTarget.merge(target, 1, Integer::sum);
     }
 
     /**
@@ -62,25 +62,25 @@ public final class SimulatedStreams {
      *
      * @return the nodes that have finished by then
      */
-    public Set<String> untilSomebodyIsDone(double moment) {
-        Set<String> done = new TreeSet<>();
-        double until = Double.POSITIVE_INFINITY;
+    public Set<String> advanceUntilNodeFinishes(double noticeDelaySeconds) {
+        Set<String> finishedNodes = new TreeSet<>();
+        double deadline = Double.POSITIVE_INFINITY;
         while (true) {
-            Source next = sources.values().stream()
-                    .min(Comparator.comparingDouble(Source::nextEnd))
+            Source nextSource = sources.values().stream()
+                    .min(Comparator.comparingDouble(Source::nextSessionEnd))
                     .orElseThrow();
-            if (next.nextEnd() > until || next.sessions.isEmpty()) {
-                now = Math.min(until, next.nextEnd());
-                return done;
+            if (nextSource.nextSessionEnd() > deadline || nextSource.sessions.isEmpty()) {
+                now = Math.min(deadline, nextSource.nextSessionEnd());
+                return finishedNodes;
             }
-            now = next.nextEnd();
-            next.look();
-            Session ended = next.sessions.remove();
-            int sessions = reading.getOrDefault(ended.target(), 1) - 1;
-            reading.put(ended.target(), sessions);
+            now = nextSource.nextSessionEnd();
+            nextSource.updateProgress();
+            Session endedSession = nextSource.sessions.remove();
+            int sessions = sessionsByTarget.getOrDefault(endedSession.target(), 1) - 1;
+            sessionsByTarget.put(endedSession.target(), sessions);
             if (sessions == 0) {
-                done.add(ended.target());
-                until = Math.min(until, now + moment);
+                finishedNodes.add(endedSession.target());
+                deadline = Math.min(deadline, now + noticeDelaySeconds);
             }
         }
     }

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 enum SourceRule {
     CONVOY {
         @Override
-        BitSet reads(QuorumCover cover, DefaultSourceAssignment usual) {
-            return usual.selectReads(cover, usual.rebuildNodes().sources(), new BitSet()).orElseGet(BitSet::new);
+        BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment) {
+            return assignment.selectReads(cover, assignment.rebuildNodes().sources(), new BitSet()).orElseGet(BitSet::new);
         }
     },
     /**
@@ -23,9 +23,9 @@ enum SourceRule {
      */
     PLAIN {
         @Override
-        BitSet reads(QuorumCover cover, DefaultSourceAssignment usual) {
-            Map<String, String> racks = usual.rebuildNodes().racks();
-            return each(cover, target -> IntStream.range(0, cover.sources().size())
+        BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment) {
+            Map<String, String> racks = assignment.rebuildNodes().racks();
+            return readOneSourcePerTarget(cover, target -> IntStream.range(0, cover.sources().size())
                     .filter(source -> String.valueOf(racks.get(cover.sources().get(source)))
                             .equals(racks.get(cover.targets().get(target))))
                     .findFirst()
@@ -35,19 +35,19 @@ enum SourceRule {
     /** Reads from the source replica at the same position in ring order. */
     POSITION {
         @Override
-        BitSet reads(QuorumCover cover, DefaultSourceAssignment usual) {
-            return each(cover, target -> target % cover.sources().size());
+        BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment) {
+            return readOneSourcePerTarget(cover, target -> target % cover.sources().size());
         }
     };
 
-    private static final Map<List<Object>, Double> FOUND = new HashMap<>();
+    private static final Map<List<Object>, Double> OVERLAP_CACHE = new HashMap<>();
 
-    abstract BitSet reads(QuorumCover cover, DefaultSourceAssignment usual);
+    abstract BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment);
 
-    private static BitSet each(QuorumCover cover, java.util.function.IntUnaryOperator source) {
+    private static BitSet readOneSourcePerTarget(QuorumCover cover, java.util.function.IntUnaryOperator sourceOfTarget) {
         BitSet reads = new BitSet();
         IntStream.range(0, cover.targets().size())
-                .forEach(target -> reads.set(target * cover.sources().size() + source.applyAsInt(target)));
+                .forEach(target -> reads.set(target * cover.sources().size() + sourceOfTarget.applyAsInt(target)));
         return reads;
     }
 
@@ -55,31 +55,31 @@ enum SourceRule {
      * Returns the share of all pairs of a source write quorum and a target read quorum in which the read finds the
      * write.
      */
-    static double found(QuorumCover cover, BitSet reads) {
-        return FOUND.computeIfAbsent(
-                List.of(cover.sources().size(), cover.targets().size(), reads), ignored -> count(cover, reads));
+    static double overlapShare(QuorumCover cover, BitSet reads) {
+        return OVERLAP_CACHE.computeIfAbsent(
+                List.of(cover.sources().size(), cover.targets().size(), reads), ignored -> computeOverlapShare(cover, reads));
     }
 
-    private static double count(QuorumCover cover, BitSet reads) {
+    private static double computeOverlapShare(QuorumCover cover, BitSet reads) {
         int sources = cover.sources().size();
         int targets = cover.targets().size();
         int pairs = 0;
-        int found = 0;
-        for (int written : quorums(sources)) {
-            for (int read : quorums(targets)) {
+        int overlappingPairs = 0;
+        for (int writeQuorum : listQuorums(sources)) {
+            for (int readQuorum : listQuorums(targets)) {
                 pairs++;
-                found += reads.stream()
-                                .anyMatch(one -> ((written >> (one % sources)) & (read >> (one / sources)) & 1) == 1)
+                overlappingPairs += reads.stream()
+                                .anyMatch(bit -> ((writeQuorum >> (bit % sources)) & (readQuorum >> (bit / sources)) & 1) == 1)
                         ? 1
                         : 0;
             }
         }
-        return (double) found / pairs;
+        return (double) overlappingPairs / pairs;
     }
 
-    private static int[] quorums(int replicas) {
+    private static int[] listQuorums(int replicas) {
         return IntStream.range(0, 1 << replicas)
-                .filter(set -> Integer.bitCount(set) == QuorumCover.quorumSize(replicas))
+                .filter(mask -> Integer.bitCount(mask) == QuorumCover.quorumSize(replicas))
                 .toArray();
     }
 }

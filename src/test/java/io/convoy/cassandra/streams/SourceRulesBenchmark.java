@@ -33,15 +33,15 @@ class SourceRulesBenchmark {
      * @param foundShare the share of quorum reads that find the write
      * @param crossRackShare the share of bytes that are streamed between racks
      */
-    private record Result(double safe, double found, double between) {}
+    private record Result(double safeShare, double foundShare, double crossRackShare) {}
 
     @Test
     void sideBySide() {
-        tell("random rings", RINGS, random -> {
-            Layout source = layout(random);
-            Layout target = layout(random);
+        printComparison("random rings", RINGS, random -> {
+            Layout source = randomLayout(random);
+            Layout target = randomLayout(random);
             return new SimulatedRing(source, target, random)
-                    .reads(
+                    .defaultAssignment(
                             1 + random.nextInt(Math.min(7, source.nodes())),
                             1 + random.nextInt(Math.min(7, target.nodes())));
         });
@@ -49,67 +49,67 @@ class SourceRulesBenchmark {
 
     @Test
     void whereEachRackHasOneReplicaOnEitherSide() {
-        tell("rings with one replica in each of as many racks", RINGS / 5, random -> {
+        printComparison("rings with one replica in each of as many racks", RINGS / 5, random -> {
             int racks = 2 + random.nextInt(4);
             Layout source = new Layout(racks * (1 + random.nextInt(12)), 1 + random.nextInt(256), racks);
             Layout target = new Layout(racks * (1 + random.nextInt(12)), 1 + random.nextInt(256), racks);
-            return new SimulatedRing(source, target, random).reads(racks, racks);
+            return new SimulatedRing(source, target, random).defaultAssignment(racks, racks);
         });
     }
 
-    private static void tell(String what, int rings, Function<Random, DefaultSourceAssignment> ring) {
+    private static void printComparison(String label, int rings, Function<Random, DefaultSourceAssignment> ringFactory) {
         Map<SourceRule, List<Result>> results = new EnumMap<>(SourceRule.class);
         for (int seed = 0; seed < rings; seed++) {
-            DefaultSourceAssignment usual = ring.apply(new Random(seed));
+            DefaultSourceAssignment assignment = ringFactory.apply(new Random(seed));
             for (SourceRule rule : SourceRule.values()) {
-                results.computeIfAbsent(rule, ignored -> new ArrayList<>()).add(result(rule, usual));
+                results.computeIfAbsent(rule, ignored -> new ArrayList<>()).add(evaluateRule(rule, assignment));
             }
         }
         System.out.println(
-                rings + " " + what + ": rings, ranges and reads that find what a quorum wrote; bytes between racks");
-        results.forEach((rule, all) -> System.out.printf(
+                rings + " " + label + ": rings, ranges and reads that find what a quorum wrote; bytes between racks");
+        results.forEach((rule, ruleResults) -> System.out.printf(
                 Locale.ROOT,
                 "| %s | %.1f %% | %.1f %% | %.2f %% | %.1f %% |%n",
                 rule,
-                mean(all, result -> result.safe() == 1 ? 1 : 0),
-                mean(all, Result::safe),
-                mean(all, Result::found),
-                mean(all, Result::between)));
-        assertThat(results.getOrDefault(SourceRule.CONVOY, List.of())).allMatch(result -> result.safe() == 1);
+                meanPercent(ruleResults, result -> result.safeShare() == 1 ? 1 : 0),
+                meanPercent(ruleResults, Result::safeShare),
+                meanPercent(ruleResults, Result::foundShare),
+                meanPercent(ruleResults, Result::crossRackShare)));
+        assertThat(results.getOrDefault(SourceRule.CONVOY, List.of())).allMatch(result -> result.safeShare() == 1);
     }
 
-    private static Layout layout(Random random) {
+    private static Layout randomLayout(Random random) {
         int nodes = 3 + random.nextInt(58);
         return new Layout(nodes, 1 + random.nextInt(256), 1 + random.nextInt(Math.min(5, nodes)));
     }
 
-    private static Result result(SourceRule rule, DefaultSourceAssignment usual) {
-        Map<String, String> racks = usual.rebuildNodes().racks();
-        double safe = 0;
-        double found = 0;
-        double all = 0;
-        double between = 0;
-        for (int i = 0; i < usual.ranges().size(); i++) {
-            OwnedRange owned = usual.ranges().get(i);
-            QuorumCover cover = usual.ring().createQuorumCover(owned, usual.rebuildNodes());
-            BitSet reads = rule.reads(cover, usual);
-            double share = SourceRule.found(cover, reads);
-            found += share;
-            safe += share == 1 ? 1 : 0;
-            all += usual.shareOf(i) * reads.cardinality();
+    private static Result evaluateRule(SourceRule rule, DefaultSourceAssignment assignment) {
+        Map<String, String> racks = assignment.rebuildNodes().racks();
+        double safeRanges = 0;
+        double foundSum = 0;
+        double totalVolume = 0;
+        double crossRackVolume = 0;
+        for (int i = 0; i < assignment.ranges().size(); i++) {
+            OwnedRange ownedRange = assignment.ranges().get(i);
+            QuorumCover cover = assignment.ring().createQuorumCover(ownedRange, assignment.rebuildNodes());
+            BitSet reads = rule.selectReads(cover, assignment);
+            double share = SourceRule.overlapShare(cover, reads);
+            foundSum += share;
+            safeRanges += share == 1 ? 1 : 0;
+            totalVolume += assignment.shareOf(i) * reads.cardinality();
             int sources = cover.sources().size();
-            between += usual.shareOf(i)
+            crossRackVolume += assignment.shareOf(i)
                     * reads.stream()
                             .filter(read -> !String.valueOf(
                                             racks.get(cover.sources().get(read % sources)))
                                     .equals(racks.get(cover.targets().get(read / sources))))
                             .count();
         }
-        int ranges = usual.ranges().size();
-        return new Result(safe / ranges, found / ranges, between / all);
+        int ranges = assignment.ranges().size();
+        return new Result(safeRanges / ranges, foundSum / ranges, crossRackVolume / totalVolume);
     }
 
-    private static double mean(List<Result> results, ToDoubleFunction<Result> value) {
+    private static double meanPercent(List<Result> results, ToDoubleFunction<Result> value) {
         return 100 * results.stream().mapToDouble(value).average().orElse(0);
     }
 
@@ -118,7 +118,7 @@ class SourceRulesBenchmark {
         for (int source = 1; source <= 7; source++) {
             StringBuilder row = new StringBuilder("| **" + source + "** |");
             for (int target = 1; target <= 7; target++) {
-                QuorumCover cover = new QuorumCover(names("s", source), names("t", target), source, target);
+                QuorumCover cover = new QuorumCover(nodeNames("s", source), nodeNames("t", target), source, target);
                 int copies = new SourceSelector(cover, Map.of(), Set.copyOf(cover.sources()))
                         .selectSources(Map.of()).orElseThrow().values().stream()
                                 .mapToInt(Set::size)
@@ -130,41 +130,41 @@ class SourceRulesBenchmark {
         }
     }
 
-    private static List<String> names(String prefix, int count) {
+    private static List<String> nodeNames(String prefix, int count) {
         return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
     }
 
     @Test
     void aThousandNodesToAThousand() {
         SimulatedRing ring = new SimulatedRing(new Layout(1_000, 16, 3), new Layout(1_000, 16, 3), new Random(1));
-        ReplicaRing replicas = ring.replicas(3, 3);
+        ReplicaRing replicas = ring.replicaRing(3, 3);
         long[] millis = IntStream.range(0, 5)
                 .mapToLong(round -> {
                     long before = cpuNanos();
-                    DefaultSourceAssignment usual = new DefaultSourceAssignment(replicas, ring.sides());
-                    List<KeyspaceToRebuild> copies = List.of(new KeyspaceToRebuild("orders", usual, 10_000_000_000_000L));
+                    DefaultSourceAssignment assignment = new DefaultSourceAssignment(replicas, ring.rebuildNodes());
+                    List<KeyspaceToRebuild> keyspaces = List.of(new KeyspaceToRebuild("orders", assignment, 10_000_000_000_000L));
                     assertThat(RebuildPlan.of(
-                                            copies,
-                                            new StreamedRanges(copies),
-                                            ring.sides().sources())
+                                            keyspaces,
+                                            new StreamedRanges(keyspaces),
+                                            ring.rebuildNodes().sources())
                                     .incompleteTargets())
                             .hasSize(1_000);
                     return (cpuNanos() - before) / 1_000_000;
                 })
                 .toArray();
-        long before = heap();
-        DefaultSourceAssignment kept = new DefaultSourceAssignment(replicas, ring.sides());
+        long before = usedHeapBytes();
+        DefaultSourceAssignment retainedAssignment = new DefaultSourceAssignment(replicas, ring.rebuildNodes());
 
         System.out.printf(
                 "1,000 to 1,000 nodes with 16 tokens, %d ranges: planned in %d ms of processor time (the first time %d ms), %d MiB%n",
-                kept.ranges().size(), millis[4], millis[0], (heap() - before) >> 20);
+                retainedAssignment.ranges().size(), millis[4], millis[0], (usedHeapBytes() - before) >> 20);
     }
 
     private static long cpuNanos() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    private static long heap() {
+    private static long usedHeapBytes() {
         System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }

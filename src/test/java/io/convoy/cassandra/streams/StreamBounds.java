@@ -13,27 +13,27 @@ public final class StreamBounds {
     private StreamBounds() {}
 
     /** Returns the lower bound for Convoy's source selection. */
-    public static double least(List<KeyspaceToRebuild> keyspaces, double bytesPerSecond) {
-        return seconds(keyspaces, SourceRule.CONVOY, bytesPerSecond);
+    public static double minSecondsForConvoy(List<KeyspaceToRebuild> keyspaces, double bytesPerSecond) {
+        return busiestSourceSeconds(keyspaces, SourceRule.CONVOY, bytesPerSecond);
     }
 
     /** Returns the lower bound for plain rebuild. It is also the actual duration if all nodes start at once. */
-    public static double plain(List<KeyspaceToRebuild> keyspaces, double bytesPerSecond) {
-        return seconds(keyspaces, SourceRule.PLAIN, bytesPerSecond);
+    public static double secondsForPlainRebuild(List<KeyspaceToRebuild> keyspaces, double bytesPerSecond) {
+        return busiestSourceSeconds(keyspaces, SourceRule.PLAIN, bytesPerSecond);
     }
 
-    private static double seconds(List<KeyspaceToRebuild> keyspaces, SourceRule rule, double bytesPerSecond) {
-        Map<String, Double> toSend = new HashMap<>();
-        KeyspaceToRebuild first = keyspaces.get(0);
-        double all = keyspaces.stream().mapToDouble(KeyspaceToRebuild::bytesPerNode).sum();
-        DefaultSourceAssignment usual = first.defaultAssignment();
-        for (int range = 0; range < usual.ranges().size(); range++) {
-            QuorumCover cover = usual.ring().createQuorumCover(usual.ranges().get(range), usual.rebuildNodes());
-            double bytes = first.estimateRangeBytes(range) * all / first.bytesPerNode();
-            rule.reads(cover, usual).stream()
-                    .forEach(read -> toSend.merge(
+    private static double busiestSourceSeconds(List<KeyspaceToRebuild> keyspaces, SourceRule rule, double bytesPerSecond) {
+        Map<String, Double> bytesBySource = new HashMap<>();
+        KeyspaceToRebuild firstKeyspace = keyspaces.get(0);
+        double totalBytes = keyspaces.stream().mapToDouble(KeyspaceToRebuild::bytesPerNode).sum();
+        DefaultSourceAssignment assignment = firstKeyspace.defaultAssignment();
+        for (int range = 0; range < assignment.ranges().size(); range++) {
+            QuorumCover cover = assignment.ring().createQuorumCover(assignment.ranges().get(range), assignment.rebuildNodes());
+            double bytes = firstKeyspace.estimateRangeBytes(range) * totalBytes / firstKeyspace.bytesPerNode();
+            rule.selectReads(cover, assignment).stream()
+                    .forEach(read -> bytesBySource.merge(
                             cover.sources().get(read % cover.sources().size()), bytes, Double::sum));
         }
-        return toSend.values().stream().mapToDouble(load -> load).max().orElse(0) / bytesPerSecond;
+        return bytesBySource.values().stream().mapToDouble(load -> load).max().orElse(0) / bytesPerSecond;
     }
 }

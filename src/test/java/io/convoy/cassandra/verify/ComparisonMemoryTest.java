@@ -3,10 +3,10 @@ package io.convoy.cassandra.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.rows.TokenSubrange;
-import io.convoy.cassandra.rows.TestProgress;
+import io.convoy.cassandra.rows.SampleSubrangeProgress;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.execution.store.JsonStepMemory;
-import io.convoy.execution.store.Remembered;
+import io.convoy.execution.store.StepMemoryRoundTrip;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -27,14 +27,14 @@ class ComparisonMemoryTest {
                             "0 1z",
                             Map.of(77, new RunningRepair(3, 1_700_000_000_000L)),
                             Map.of(77, RepairAttempts.NONE.withTablesFingerprint("tables").withFailure("broken")))),
-            Map.of(new TablePart("shop", "orders", new TokenSubrange(-5, 17)), TestProgress.cutShort()),
+            Map.of(new TablePart("shop", "orders", new TokenSubrange(-5, 17)), SampleSubrangeProgress.interrupted()),
             Map.of("shop", new ComparedRows(2, 1_000)),
             Map.of("10.0.0.1", NOON),
             NOON);
 
     @Test
     void itIsTheSameAfterItWasWrittenAndRead() {
-        assertThat(Remembered.again(SOME, ComparisonMemory.class)).isEqualTo(SOME);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(SOME, ComparisonMemory.class)).isEqualTo(SOME);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.rows.SubrangeProgress;
-import io.convoy.cassandra.rows.TestProgress;
+import io.convoy.cassandra.rows.SampleSubrangeProgress;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
@@ -25,7 +25,7 @@ class ComparisonReportTest {
 
     @Test
     void rowsThatDifferAreNamedWithTheRepairOfTheirPart() {
-        assertThat(outcome(TestProgress.different(), Optional.empty()))
+        assertThat(outcome(SampleSubrangeProgress.withDifferentRow(), Optional.empty()))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("1 row of shop.orders, with the key 0x0000002a (amount)")
                         .contains("nodetool repair --full -st 16 -et 17 shop orders")
@@ -34,11 +34,11 @@ class ComparisonReportTest {
 
     @Test
     void rowsThatNeverRestAreNoDifferenceAndMayBeWaivedWithAReason() {
-        assertThat(outcome(TestProgress.restless(), Optional.empty()))
+        assertThat(outcome(SampleSubrangeProgress.withChangingRow(), Optional.empty()))
                 .isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                         .contains("1 row of shop.orders, with the key 0x0000002a")
                         .endsWith("./convoy answer shop 220-verify"));
-        assertThat(outcome(TestProgress.restless(), Optional.of("a counter of clicks (ann)")))
+        assertThat(outcome(SampleSubrangeProgress.withChangingRow(), Optional.of("a counter of clicks (ann)")))
                 .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                         .anyMatch(line -> line.startsWith("Not compared")
                                 && line.contains("0x0000002a")
@@ -49,8 +49,8 @@ class ComparisonReportTest {
     void whoeverWaivesRowsThatNeverRestDoesNotWaiveWhatComesBehindThem() {
         Optional<String> waived = Optional.of("counters of clicks (ann)");
 
-        assertThat(outcome(TestProgress.restless(60), waived)).isInstanceOf(Outcome.Waiting.class);
-        assertThat(outcome(TestProgress.restless(500), waived))
+        assertThat(outcome(SampleSubrangeProgress.withChangingRows(60), waived)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(outcome(SampleSubrangeProgress.withChangingRows(500), waived))
                 .isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                         .contains("500 rows of shop.orders", "is not compared yet"));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.model.TokenRange;
-import io.convoy.execution.store.Remembered;
+import io.convoy.execution.store.StepMemoryRoundTrip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class RepairLedgerTest {
 
         assertThat(memory.completed()).hasSizeLessThan(4_000);
         assertThat(memory.fractionDone()).isBetween(0.4, 0.6);
-        assertThat(ledger("ring", Optional.of(Remembered.again(memory, KeyspaceRepairProgress.class)))
+        assertThat(ledger("ring", Optional.of(StepMemoryRoundTrip.writeAndReadBack(memory, KeyspaceRepairProgress.class)))
                         .toMemory())
                 .isEqualTo(memory);
     }

@@ -10,7 +10,7 @@ import io.convoy.base.Refusal;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.ContactPoints;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.execution.run.ClientLatency;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.document.InventoryExport;
@@ -32,12 +32,12 @@ import org.junit.jupiter.api.Test;
 class CassandraDiscoveryIT {
 
     private static LabCluster source;
-    private static MoveRig rig;
+    private static CassandraRig rig;
 
     @BeforeAll
     static void startTheSource() {
         source = TestLab.source();
-        rig = new MoveRig(TestLab.CLUSTER, source.addresses());
+        rig = new CassandraRig(TestLab.CLUSTER, source.addresses());
     }
 
     @AfterAll
@@ -47,7 +47,7 @@ class CassandraDiscoveryIT {
 
     @Test
     void aRunningClusterReadsBackAsAnInventoryFile() {
-        Cluster found = new CassandraDiscovery(rig.links())
+        Cluster found = new CassandraDiscovery(rig.connections())
                 .discoverCluster(way(door(ContactPoints.NATIVE_PORT), Optional.of(new SecretReference("env:OPERATOR"))));
 
         assertThat(found.profile().version()).isEqualTo("5.0.9");
@@ -67,22 +67,22 @@ class CassandraDiscoveryIT {
     void anAddressWhereNobodyAnswersIsRefusedWithItsName() {
         Endpoint nobody = door(ContactPoints.NATIVE_PORT + 1);
 
-        assertThatThrownBy(() -> new CassandraDiscovery(rig.links()).discoverCluster(way(nobody, Optional.empty())))
+        assertThatThrownBy(() -> new CassandraDiscovery(rig.connections()).discoverCluster(way(nobody, Optional.empty())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(nobody.toString());
     }
 
     @Test
     void theNodesTellHowLongTheirClientsWait() {
-        CassandraLatencyProbe probe = new CassandraLatencyProbe(rig.links());
-        ClusterConnections link = rig.links().forCluster(rig.cluster());
+        CassandraLatencyProbe probe = new CassandraLatencyProbe(rig.connections());
+        ClusterConnections clusterConnections = rig.connections().forCluster(rig.cluster());
 
         // A node reckons its rates every five seconds.
         ClientLatency felt = await().atMost(Duration.ofMinutes(2))
                 .until(
                         () -> {
                             for (int read = 0; read < 20; read++) {
-                                link.connectToAnyNode().queryRows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
+                                clusterConnections.connectToAnyNode().queryRows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
                             }
                             return probe.readLatency(rig.cluster());
                         },

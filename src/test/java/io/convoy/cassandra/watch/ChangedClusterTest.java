@@ -41,10 +41,10 @@ class ChangedClusterTest {
         ModelCluster cluster = ModelCluster.of(ring);
 
         for (int step = 0; step < plan.steps().size(); step++) {
-            Position at = new Position(plan, step, Direction.FORWARD);
-            assertThat(seen(cluster, at)).as("before " + id(plan, step)).isEmpty();
-            cluster.take(plan.steps().get(step).apply());
-            assertThat(seen(cluster, at)).as("after " + id(plan, step)).isEmpty();
+            Position position = new Position(plan, step, Direction.FORWARD);
+            assertThat(seen(cluster, position)).as("before " + id(plan, step)).isEmpty();
+            cluster.applyStep(plan.steps().get(step).apply());
+            assertThat(seen(cluster, position)).as("after " + id(plan, step)).isEmpty();
         }
     }
 
@@ -55,15 +55,15 @@ class ChangedClusterTest {
         int last = plan.steps().indexOf(plan.step(plan.pointOfNoReturn().orElseThrow()));
         for (int reached = 0; reached <= last; reached++) {
             ModelCluster cluster = ModelCluster.of(ring);
-            plan.steps().subList(0, reached + 1).forEach(step -> cluster.take(step.apply()));
+            plan.steps().subList(0, reached + 1).forEach(step -> cluster.applyStep(step.apply()));
 
             for (int step = reached; step >= 0; step--) {
-                Position at = new Position(plan, step, Direction.BACK);
-                assertThat(seen(cluster, at))
+                Position position = new Position(plan, step, Direction.BACK);
+                assertThat(seen(cluster, position))
                         .as("from " + reached + " before undoing " + id(plan, step))
                         .isEmpty();
-                plan.steps().get(step).undo().step().ifPresent(cluster::take);
-                assertThat(seen(cluster, at))
+                plan.steps().get(step).undo().step().ifPresent(cluster::applyStep);
+                assertThat(seen(cluster, position))
                         .as("from " + reached + " after undoing " + id(plan, step))
                         .isEmpty();
             }
@@ -72,10 +72,10 @@ class ChangedClusterTest {
 
     @Test
     void aKeyspaceThatIsNewIsToldAtEveryPosition() {
-        eachPosition((cluster, at) -> {
+        eachPosition((cluster, position) -> {
             cluster.keyspaces.put("sudden", Replication.perDatacenter(Map.of("dc_old", 3)));
 
-            assertThat(seen(cluster, at))
+            assertThat(seen(cluster, position))
                     .singleElement()
                     .hasToString("keyspace sudden is new, with NetworkTopologyStrategy{dc_old=3}, expected none of"
                             + " this name, so no step moves it");
@@ -84,10 +84,10 @@ class ChangedClusterTest {
 
     @Test
     void aKeyspaceThatIsReplicatedInAnotherWayIsToldAtEveryPosition() {
-        eachPosition((cluster, at) -> {
+        eachPosition((cluster, position) -> {
             cluster.keyspaces.put("shop", Replication.perDatacenter(Map.of("dc_old", 7)));
 
-            assertThat(seen(cluster, at)).singleElement().satisfies(difference -> {
+            assertThat(seen(cluster, position)).singleElement().satisfies(difference -> {
                 assertThat(difference.subject()).isEqualTo("keyspace shop");
                 assertThat(difference.found()).isEqualTo("NetworkTopologyStrategy{dc_old=7}");
             });
@@ -116,7 +116,7 @@ class ChangedClusterTest {
                 .filter(step ->
                         step instanceof SetReplication set && set.keyspace().equals("shop"))
                 .findFirst()
-                .ifPresent(cluster::take);
+                .ifPresent(cluster::applyStep);
 
         assertThat(seen(cluster, new Position(plan, join, Direction.FORWARD)))
                 .extracting(Difference::subject)
@@ -125,29 +125,29 @@ class ChangedClusterTest {
 
     @Test
     void aKeyspaceThatIsGoneIsTold() {
-        eachPosition((cluster, at) -> {
+        eachPosition((cluster, position) -> {
             cluster.keyspaces.remove("shop");
 
-            assertThat(seen(cluster, at)).singleElement().satisfies(difference -> assertThat(difference.toString())
+            assertThat(seen(cluster, position)).singleElement().satisfies(difference -> assertThat(difference.toString())
                     .startsWith("keyspace shop is gone, expected "));
         });
     }
 
     @Test
     void cassandrasOwnNewKeyspacesAreNobodysChange() {
-        eachPosition((cluster, at) -> {
+        eachPosition((cluster, position) -> {
             cluster.keyspaces.put("system_metrics", Replication.perDatacenter(Map.of("dc_old", 3)));
 
-            assertThat(seen(cluster, at)).isEmpty();
+            assertThat(seen(cluster, position)).isEmpty();
         });
     }
 
     @Test
     void aNodeThatNobodyPlannedIsToldAtEveryPosition() {
-        eachPosition((cluster, at) -> {
-            cluster.join("10.99.0.1", "dc_old", "r1");
+        eachPosition((cluster, position) -> {
+            cluster.addNode("10.99.0.1", "dc_old", "r1");
 
-            assertThat(seen(cluster, at))
+            assertThat(seen(cluster, position))
                     .singleElement()
                     .hasToString("node 10.99.0.1 is new in dc_old r1, expected no such node");
         });
@@ -158,19 +158,19 @@ class ChangedClusterTest {
         ChangePlan plan = plan(TestClusters.ring());
         int leaves = first(plan, DecommissionNode.class);
         String victim = TestClusters.ring().members().get(0).address();
-        eachPosition((cluster, at) -> {
-            cluster.leave(victim);
+        eachPosition((cluster, position) -> {
+            cluster.removeNode(victim);
 
-            if (at.step() < leaves) {
-                assertThat(seen(cluster, at))
+            if (position.step() < leaves) {
+                assertThat(seen(cluster, position))
                         .extracting(Difference::subject, Difference::found)
                         .containsExactly(org.assertj.core.groups.Tuple.tuple("node " + victim, "gone from the ring"));
-                cluster.join(victim, "dc_old", "elsewhere");
-                assertThat(seen(cluster, at))
+                cluster.addNode(victim, "dc_old", "elsewhere");
+                assertThat(seen(cluster, position))
                         .extracting(Difference::subject, Difference::found)
                         .containsExactly(org.assertj.core.groups.Tuple.tuple("node " + victim, "in dc_old elsewhere"));
             } else {
-                assertThat(seen(cluster, at)).isEmpty();
+                assertThat(seen(cluster, position)).isEmpty();
             }
         });
     }
@@ -181,7 +181,7 @@ class ChangedClusterTest {
         int last = plan.steps().size() - 1;
         String victim = TestClusters.ring().members().get(0).address();
         ModelCluster cluster = reached(plan, last);
-        cluster.join(victim, "dc_old", "r1");
+        cluster.addNode(victim, "dc_old", "r1");
 
         assertThat(seen(cluster, new Position(plan, last, Direction.FORWARD)))
                 .singleElement()
@@ -193,34 +193,34 @@ class ChangedClusterTest {
         ChangePlan plan = plan(TestClusters.ring());
         int rebuild = first(plan, RebuildDatacenter.class);
         ModelCluster cluster = reached(plan, rebuild);
-        Position at = new Position(plan, rebuild, Direction.FORWARD);
+        Position position = new Position(plan, rebuild, Direction.FORWARD);
         Peer replaced = cluster.peers().stream()
                 .filter(peer -> peer.datacenter().equals("dc_new"))
                 .findFirst()
                 .orElseThrow();
 
-        cluster.leave(replaced.address());
-        assertThat(seen(cluster, at)).singleElement().satisfies(difference -> assertThat(difference.subject())
+        cluster.removeNode(replaced.address());
+        assertThat(seen(cluster, position)).singleElement().satisfies(difference -> assertThat(difference.subject())
                 .isEqualTo("rack " + replaced.rack() + " of dc_new"));
 
-        cluster.join("10.99.0.1", "dc_new", replaced.rack());
-        assertThat(seen(cluster, at)).as("a node in the place of another").isEmpty();
+        cluster.addNode("10.99.0.1", "dc_new", replaced.rack());
+        assertThat(seen(cluster, position)).as("a node in the place of another").isEmpty();
 
-        cluster.join("10.99.0.2", "dc_new", replaced.rack());
-        assertThat(seen(cluster, at)).hasSize(1);
+        cluster.addNode("10.99.0.2", "dc_new", replaced.rack());
+        assertThat(seen(cluster, position)).hasSize(1);
     }
 
     @Test
     void aNodeThatIsOnlyJustJoiningIsNotJudgedBeforeItsPlaceIsKnown() {
-        eachPosition((cluster, at) -> {
-            cluster.join("10.99.0.1", "unknown", "unknown");
+        eachPosition((cluster, position) -> {
+            cluster.addNode("10.99.0.1", "unknown", "unknown");
 
-            assertThat(seen(cluster, at)).isEmpty();
+            assertThat(seen(cluster, position)).isEmpty();
         });
     }
 
     private interface Trial {
-        void at(ModelCluster cluster, Position at);
+        void at(ModelCluster cluster, Position position);
     }
 
     /** On the way forward, with a cluster as each step finds it. */
@@ -233,7 +233,7 @@ class ChangedClusterTest {
 
     private static ModelCluster reached(ChangePlan plan, int step) {
         ModelCluster cluster = ModelCluster.of(TestClusters.ring());
-        plan.steps().subList(0, step).forEach(taken -> cluster.take(taken.apply()));
+        plan.steps().subList(0, step).forEach(taken -> cluster.applyStep(taken.apply()));
         return cluster;
     }
 
@@ -250,10 +250,10 @@ class ChangedClusterTest {
         return plan.steps().get(step).id().value();
     }
 
-    private static List<Difference> seen(ModelCluster cluster, Position at) {
+    private static List<Difference> seen(ModelCluster cluster, Position position) {
         return Stream.concat(
-                        new ExpectedRing(at).findDifferences(cluster.peers()).stream(),
-                        new ExpectedKeyspaces(at).findDifferences(cluster.keyspaces).stream())
+                        new ExpectedRing(position).findDifferences(cluster.peers()).stream(),
+                        new ExpectedKeyspaces(position).findDifferences(cluster.keyspaces).stream())
                 .toList();
     }
 

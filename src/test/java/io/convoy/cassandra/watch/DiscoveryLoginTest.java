@@ -36,9 +36,9 @@ class DiscoveryLoginTest {
     }
 
     private String complaint(String reference) {
-        Timeouts patience = new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1));
-        try (CassandraConnections links = new CassandraConnections(logins, patience)) {
-            new CassandraDiscovery(links)
+        Timeouts timeouts = new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1));
+        try (CassandraConnections connections = new CassandraConnections(logins, timeouts)) {
+            new CassandraDiscovery(connections)
                     .discoverCluster(new Access(
                             List.of(STRANGER), Optional.of(new SecretReference(reference)), Optional.empty()));
             return "discovered";

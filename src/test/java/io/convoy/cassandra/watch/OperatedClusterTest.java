@@ -3,7 +3,7 @@ package io.convoy.cassandra.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.ModelCluster;
-import io.convoy.cassandra.ring.WrittenTopology;
+import io.convoy.cassandra.ring.TopologyYaml;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
@@ -31,7 +31,7 @@ class OperatedClusterTest {
     private static final List<String> ITS_KEYSPACES = List.of("system_auth", "system_distributed", "system_traces");
 
     private final ChangePlan plan = plan();
-    private final ModelCluster cluster = ModelCluster.of(WrittenTopology.read("demo-topology.yaml"));
+    private final ModelCluster cluster = ModelCluster.of(TopologyYaml.read("demo-topology.yaml"));
 
     private static ChangePlan plan() {
         try {
@@ -44,10 +44,10 @@ class OperatedClusterTest {
     @Test
     void nothingThatTheOperatorDoesOnTheWayIsTold() {
         for (int step = 0; step < plan.steps().size(); step++) {
-            Position at = new Position(plan, step, Direction.FORWARD);
-            assertThat(seen(at)).as("before " + plan.steps().get(step).id()).isEmpty();
+            Position position = new Position(plan, step, Direction.FORWARD);
+            assertThat(seen(position)).as("before " + plan.steps().get(step).id()).isEmpty();
             take(plan.steps().get(step).apply());
-            assertThat(seen(at)).as("after " + plan.steps().get(step).id()).isEmpty();
+            assertThat(seen(position)).as("after " + plan.steps().get(step).id()).isEmpty();
         }
     }
 
@@ -57,12 +57,12 @@ class OperatedClusterTest {
         plan.steps().subList(0, last).forEach(step -> take(step.apply()));
 
         for (int step = last; step >= 0; step--) {
-            Position at = new Position(plan, step, Direction.BACK);
-            assertThat(seen(at))
+            Position position = new Position(plan, step, Direction.BACK);
+            assertThat(seen(position))
                     .as("before undoing " + plan.steps().get(step).id())
                     .isEmpty();
             plan.steps().get(step).undo().step().ifPresent(this::take);
-            assertThat(seen(at))
+            assertThat(seen(position))
                     .as("after undoing " + plan.steps().get(step).id())
                     .isEmpty();
         }
@@ -91,23 +91,23 @@ class OperatedClusterTest {
     private void take(Step step) {
         if (step instanceof ApplyCluster) {
             for (int node = 1; node <= 3; node++) {
-                cluster.join("127.1.2." + node, "dc_new", "r" + node);
+                cluster.addNode("127.1.2." + node, "dc_new", "r" + node);
             }
             replicate(Map.of("dc_old", 3, "dc_new", 3));
         } else if (step instanceof DetachCluster) {
             replicate(Map.of("dc_new", 3));
         }
-        cluster.take(step);
+        cluster.applyStep(step);
     }
 
     private void replicate(Map<String, Integer> factors) {
         ITS_KEYSPACES.forEach(keyspace -> cluster.keyspaces.put(keyspace, Replication.perDatacenter(factors)));
     }
 
-    private List<Difference> seen(Position at) {
+    private List<Difference> seen(Position position) {
         return Stream.concat(
-                        new ExpectedRing(at).findDifferences(cluster.peers()).stream(),
-                        new ExpectedKeyspaces(at).findDifferences(cluster.keyspaces).stream())
+                        new ExpectedRing(position).findDifferences(cluster.peers()).stream(),
+                        new ExpectedKeyspaces(position).findDifferences(cluster.keyspaces).stream())
                 .toList();
     }
 }

@@ -11,9 +11,9 @@ import io.convoy.cassandra.link.RequestCountScenario;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.nodes.SuperuserAndClients;
+import io.convoy.cassandra.nodes.SuperuserAndClientSteps;
 import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
-import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologyObserver;
@@ -88,10 +88,10 @@ class SecuredClusterIT {
 
     @BeforeAll
     static void startTheFirst() {
-        STORES.make("node", ADDRESSES)
-                .make("convoy", List.of("127.0.0.1"))
-                .believe("nodes", "node")
-                .believe("everybody", "node", "convoy");
+        STORES.createSelfSigned("node", ADDRESSES)
+                .createSelfSigned("convoy", List.of("127.0.0.1"))
+                .createTrustStore("nodes", "node")
+                .createTrustStore("everybody", "node", "convoy");
         start(VAULT);
     }
 
@@ -152,8 +152,8 @@ class SecuredClusterIT {
                 .containsExactly(found);
         assertThat(found.profile().dataSize()).as("told by JMX").isPresent();
         Cluster moving = moving(found);
-        try (MoveRig rig = new MoveRig(moving, SECRETS, Map.of())) {
-            Topology topology = new TopologyObserver(rig.links()).observe(moving);
+        try (CassandraRig rig = new CassandraRig(moving, SECRETS, Map.of())) {
+            Topology topology = new TopologyObserver(rig.connections()).observe(moving);
             assertThat(topology.members()).extracting(RingMember::mode).containsOnly("NORMAL");
             ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", moving, Optional.of(topology));
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
@@ -172,11 +172,11 @@ class SecuredClusterIT {
                                     "${env:SERVER_ENCRYPTION_OPTIONS_KEYSTORE_PASSWORD}")
                             .doesNotContainKeys("listen_address", "memtable_heap_space", "disk_access_mode")
                             .doesNotContainValue(TestStores.PASSWORD));
-            SuperuserAndClients.createSuperuser(rig);
-            assertThat(SuperuserAndClients.proveNoClients(
+            SuperuserAndClientSteps.createSuperuser(rig);
+            assertThat(SuperuserAndClientSteps.proveNoClients(
                             rig, "dc_old", new KnownTools(List.of("cassandra"), List.of())))
                     .anyMatch(line -> line.contains("counted no request"));
-            assertThat(new NodeLocalTables(rig.link().cqlNode(door.host())).listRepairingKeyspaces()).isEmpty();
+            assertThat(new NodeLocalTables(rig.clusterConnections().cqlNode(door.host())).listRepairingKeyspaces()).isEmpty();
             new RequestCountScenario(rig, door.host()).run(topology.members().size());
         }
     }
@@ -203,8 +203,8 @@ class SecuredClusterIT {
                         with("jmx.port", Integer.toString(JMX_PORT + 1)), "if JMX listens on the node's loopback only")
                 .forEach((keys, layer) -> {
                     Cluster moving = moving(discover(DOOR, keys));
-                    try (MoveRig rig = new MoveRig(moving, SECRETS, Map.of())) {
-                        Topology topology = new TopologyObserver(rig.links()).observe(moving);
+                    try (CassandraRig rig = new CassandraRig(moving, SECRETS, Map.of())) {
+                        Topology topology = new TopologyObserver(rig.connections()).observe(moving);
 
                         assertThat(new PreflightChecks(TestClusters.POLICY).collectFindings(topology, moving))
                                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -212,11 +212,11 @@ class SecuredClusterIT {
                                 .allSatisfy(finding -> assertThat(finding.message() + finding.remedy())
                                         .contains("It is up", layer)
                                         .doesNotContain("removenode"));
-                        assertThat(new CassandraDiscovery(rig.links()).findWarnings(moving))
+                        assertThat(new CassandraDiscovery(rig.connections()).findWarnings(moving))
                                 .singleElement()
                                 .asString()
                                 .contains(layer);
-                        assertThat(new CassandraStatusProbe(rig.links()).observeNodes(moving))
+                        assertThat(new CassandraStatusProbe(rig.connections()).observeNodes(moving))
                                 .filteredOn(node -> node.datacenter().equals("dc_old"))
                                 .hasSize(2)
                                 .allSatisfy(node -> assertThat(node.toString())
@@ -230,8 +230,8 @@ class SecuredClusterIT {
     void jmxIsReachedThroughACommandOfTheServersConfiguration() {
         Cluster found = discover(DOOR, with("jmx.command", "relay"));
 
-        try (MoveRig rig = new MoveRig(found, SECRETS, Map.of("relay", RELAY))) {
-            assertThat(rig.link().storageService("127.13.1.2").operationMode()).isEqualTo("NORMAL");
+        try (CassandraRig rig = new CassandraRig(found, SECRETS, Map.of("relay", RELAY))) {
+            assertThat(rig.clusterConnections().storageService("127.13.1.2").operationMode()).isEqualTo("NORMAL");
         }
         assertThat(jmxComplaint(DOOR, with("jmx.command", "nobody")))
                 .contains("not set in the server's configuration: convoy.cassandra.nodes.jmx-commands.nobody");
@@ -239,8 +239,8 @@ class SecuredClusterIT {
 
     private static Cluster discover(Endpoint door, Map<String, String> keys) {
         Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
-        try (MoveRig rig = new MoveRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of("relay", RELAY))) {
-            return new CassandraDiscovery(rig.links()).discoverCluster(way);
+        try (CassandraRig rig = new CassandraRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of("relay", RELAY))) {
+            return new CassandraDiscovery(rig.connections()).discoverCluster(way);
         }
     }
 
@@ -250,9 +250,9 @@ class SecuredClusterIT {
 
     private static String jmxComplaint(Endpoint door, Map<String, String> keys) {
         Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
-        try (MoveRig rig = new MoveRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of())) {
+        try (CassandraRig rig = new CassandraRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of())) {
             return String.valueOf(
-                    catchThrowable(() -> rig.link().storageService(door.host()).operationMode())
+                    catchThrowable(() -> rig.clusterConnections().storageService(door.host()).operationMode())
                             .getMessage());
         }
     }

@@ -51,7 +51,7 @@ class BackupIT {
 
     private final List<Process> processes = new ArrayList<>();
     private final int port = findFreePort();
-    private final ConvoyClient convoy = new ConvoyClient(URI.create("http://127.0.0.1:" + port), Optional.empty());
+    private final ConvoyClient client = new ConvoyClient(URI.create("http://127.0.0.1:" + port), Optional.empty());
 
     @AfterEach
     void stopEverything() throws IOException {
@@ -72,7 +72,7 @@ class BackupIT {
         run(0, "backup", backup.toString());
         assertThat(run(1, "restore", "--replace", backup.toString())).contains("A server is running");
         answerGateAndAwaitSuccess();
-        String laterCheckpoint = convoy.getAs("/audit/checkpoint", "text/plain").strip();
+        String laterCheckpoint = client.getAs("/audit/checkpoint", "text/plain").strip();
         stop(original);
         assertThat(run(0, "backup", directory.resolve("stopped.zip").toString()))
                 .contains("audit.key");
@@ -87,13 +87,13 @@ class BackupIT {
 
         Map<String, String> confirmed = Map.of("CONVOY_RESTORED_FROM", backupTime);
         Process restored = startServer(confirmed);
-        assertThat(convoy.get("/waves/first").path("state").asText()).isEqualTo("PAUSED");
-        convoy.post("/waves/first/resume", Map.of());
+        assertThat(client.get("/waves/first").path("state").asText()).isEqualTo("PAUSED");
+        client.post("/waves/first/resume", Map.of());
         for (String cluster : List.of("gated", "slow")) {
             assertThat(readState(cluster)).isEqualTo("NEEDS_ATTENTION");
             assertThat(readRun(cluster).toString()).contains("restored from a backup of " + backupTime);
         }
-        convoy.post(runPath("gated") + "/retry", Map.of());
+        client.post(runPath("gated") + "/retry", Map.of());
         answerGateAndAwaitSuccess();
         JsonNode verdict = verifyAudit(restoredCheckpoints);
         assertThat(AuditVerificationFormatter.isSuccessful(Answers.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
@@ -101,7 +101,7 @@ class BackupIT {
                 .as("a checkpoint from after the backup shows what was lost")
                 .isFalse();
 
-        convoy.post(runPath("slow") + "/retry", Map.of());
+        client.post(runPath("slow") + "/retry", Map.of());
         stop(restored);
         startServer(confirmed);
         assertThat(readState("slow"))
@@ -140,36 +140,36 @@ class BackupIT {
     }
 
     private void startRuns() {
-        convoy.postBytes("/inventory/imports?format=yaml", INVENTORY.getBytes(StandardCharsets.UTF_8));
+        client.postBytes("/inventory/imports?format=yaml", INVENTORY.getBytes(StandardCharsets.UTF_8));
         for (String cluster : List.of("gated", "slow")) {
             String plans = "/clusters/" + cluster + "/plans";
-            convoy.post(plans, Map.of());
-            convoy.put(
+            client.post(plans, Map.of());
+            client.put(
                     plans + "/latest/approval",
                     Map.of(
                             "digest",
-                            convoy.get(plans + "/latest").path("digest").asText(),
+                            client.get(plans + "/latest").path("digest").asText(),
                             "comment",
                             ""));
         }
-        convoy.putYaml(
+        client.putYaml(
                 "/program",
                 "limits: {clusters: 2}\nwaves: [{name: first, clusters: [gated, slow]}]"
                         .getBytes(StandardCharsets.UTF_8));
-        convoy.post("/waves/first/start", Map.of());
+        client.post("/waves/first/start", Map.of());
         await().atMost(LONGEST_WAIT)
                 .until(() -> readState("gated").equals("WAITING")
                         && readState("slow").equals("WAITING"));
     }
 
     private void answerGateAndAwaitSuccess() {
-        String gate = find("\"(\\d+-gate)\"", convoy.get(runPath("gated")).toString());
-        convoy.post(runPath("gated") + "/steps/" + gate + "/confirmation", Map.of("comment", "yes"));
+        String gate = find("\"(\\d+-gate)\"", client.get(runPath("gated")).toString());
+        client.post(runPath("gated") + "/steps/" + gate + "/confirmation", Map.of("comment", "yes"));
         await().atMost(LONGEST_WAIT).until(() -> readState("gated").equals("SUCCEEDED"));
     }
 
     private JsonNode verifyAudit(List<String> checkpoints) {
-        return convoy.post("/audit/verification", Map.of("checkpoints", checkpoints));
+        return client.post("/audit/verification", Map.of("checkpoints", checkpoints));
     }
 
     private List<String> readCheckpoints() throws IOException {
@@ -177,7 +177,7 @@ class BackupIT {
     }
 
     private JsonNode readRun(String cluster) {
-        return convoy.get("/runs?cluster=" + cluster).at("/items/0");
+        return client.get("/runs?cluster=" + cluster).at("/items/0");
     }
 
     private String readState(String cluster) {
@@ -190,7 +190,7 @@ class BackupIT {
 
     private Process startServer(Map<String, String> environment) throws IOException {
         Process server = start(environment, "up");
-        await().atMost(LONGEST_WAIT).until(() -> !server.isAlive() || convoy.isReady());
+        await().atMost(LONGEST_WAIT).until(() -> !server.isAlive() || client.isReady());
         assertThat(server.isAlive()).as(readOutput(server)).isTrue();
         return server;
     }

@@ -39,19 +39,19 @@ class DatabaseTroubleIT {
 
     private static TestPostgres primary;
     private static TestStandby standby;
-    private static KillWorld world;
+    private static FakeExternalSystems world;
     private static TestInstance convoy;
     private static KillRuns runs;
 
     @BeforeAll
     static void startConvoyOnAPair() throws Exception {
-        TestLab.rest();
+        TestLab.stopSource();
         DemoDirectory place = new DemoDirectory(PLACE);
         place.deleteServerData();
         primary = new TestPostgres(place);
         standby = new TestStandby(primary, place.home().directory().resolve("standby"));
-        world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
-        Map<String, String> environment = new HashMap<>(standby.environmentOfBoth());
+        world = new FakeExternalSystems(Files.createTempDirectory(PLACE, "world"));
+        Map<String, String> environment = new HashMap<>(standby.failoverEnvironment());
         environment.putAll(world.environment());
         convoy = new TestInstance(PLACE.resolve("convoy"), environment);
         runs = new KillRuns(primary);
@@ -69,23 +69,23 @@ class DatabaseTroubleIT {
     @Test
     @Order(1)
     void aPrimaryThatIsKilledIsFollowedByItsStandbyAndNothingIsLostOrDoubled() throws Exception {
-        Talkers talkers = Talkers.start(30, convoy.client(), runs, world);
+        WebhookOnlyRuns talkers = WebhookOnlyRuns.start(30, convoy.client(), runs, world);
         awaitThat("under way", talkers::areUnderWay);
-        int logged = convoy.log().length();
+        int logged = convoy.readLog().length();
 
         long killed = System.nanoTime();
         primary.process().destroyForcibly();
         standby.promote();
         long promoted = System.nanoTime();
         runs = new KillRuns(standby.connect());
-        Set<String> before = talkers.delivered();
-        awaitThat("it goes on", () -> talkers.delivered().size() > before.size() || talkers.haveEnded(runs));
+        Set<String> before = talkers.deliveredIds();
+        awaitThat("it goes on", () -> talkers.deliveredIds().size() > before.size() || talkers.haveSucceeded(runs));
         LOG.infof(
                 "Promoted %d ms after kill -9 of the primary; the first step went on %d ms after that",
                 (promoted - killed) / 1_000_000, (System.nanoTime() - promoted) / 1_000_000);
 
-        awaitThat("all ended", () -> talkers.haveEnded(runs));
-        talkers.eachStepHappenedOnce(runs);
+        awaitThat("all ended", () -> talkers.haveSucceeded(runs));
+        talkers.assertEachStepHappenedOnce(runs);
         theAuditIsWhole();
         itIsToldAndNotForEachRun(told(logged));
     }
@@ -94,42 +94,42 @@ class DatabaseTroubleIT {
     @Order(2)
     void aFullDiskHoldsRunsUpUntilThereIsRoomAgain() throws Exception {
         KillCell cell = new KillCell(RunId.random(), KillKind.WEBHOOK, KillPoint.AFTER_EFFECT);
-        world.hold(cell);
-        runs.start(convoy.client(), List.of(cell));
-        awaitThat("called", () -> world.hasHappened(cell));
-        String webhook = cell.webhookId(KillCell.STEP);
+        world.holdResponse(cell);
+        runs.startRuns(convoy.client(), List.of(cell));
+        awaitThat("called", () -> world.hasEffectHappened(cell));
+        String webhook = cell.webhookId(KillCell.FIRST_STEP);
         try (FullDisk disk = new FullDisk(standby)) {
-            Talkers talkers = Talkers.start(15, convoy.client(), runs, world);
+            WebhookOnlyRuns talkers = WebhookOnlyRuns.start(15, convoy.client(), runs, world);
             awaitThat("under way", talkers::areUnderWay);
-            int logged = convoy.log().length();
+            int logged = convoy.readLog().length();
 
             disk.fill();
-            world.letGo(cell);
+            world.releaseResponse(cell);
             awaitThat("not ready", () -> !convoy.client().isReady());
             awaitThat("told", () -> told(logged).stream().anyMatch(line -> line.contains(STANDSTILL)));
-            Set<String> before = talkers.delivered();
+            Set<String> before = talkers.deliveredIds();
             assertThatThrownBy(() -> convoy.client().put("/holds/program", Map.of("reason", "Nobody can note it.")))
                     .isInstanceOfSatisfying(ApiErrorException.class, refusal -> assertThat(refusal.status())
                             .isEqualTo(503));
 
-            assertThat(talkers.delivered()).isEqualTo(before);
+            assertThat(talkers.deliveredIds()).isEqualTo(before);
             // A quick one may have ended before the disk was full; the one that was held cannot have.
-            assertThat(runs.states(talkers.runs())).isSubsetOf("PENDING", "RUNNING", "WAITING", "SUCCEEDED");
-            assertThat(runs.states(List.of(cell.run()))).containsExactly("RUNNING");
+            assertThat(runs.readStates(talkers.runs())).isSubsetOf("PENDING", "RUNNING", "WAITING", "SUCCEEDED");
+            assertThat(runs.readStates(List.of(cell.run()))).containsExactly("RUNNING");
             assertThat(told(logged))
                     .as("log while the disk was full")
                     .anyMatch(line -> line.contains(STANDSTILL) && line.contains("could not extend file"))
                     .hasSizeLessThan(20);
 
-            disk.makeRoom();
-            awaitThat("all ended", () -> talkers.haveEnded(runs));
-            talkers.eachStepHappenedOnce(runs);
-            awaitThat("ended", () -> runs.states(List.of(cell.run())).contains("SUCCEEDED"));
+            disk.freeSpace();
+            awaitThat("all ended", () -> talkers.haveSucceeded(runs));
+            talkers.assertEachStepHappenedOnce(runs);
+            awaitThat("ended", () -> runs.readStates(List.of(cell.run())).contains("SUCCEEDED"));
             // What it did could not be noted, so it was done again, under the same id.
             assertThat(world.deliveries())
                     .hasEntrySatisfying(webhook, times -> assertThat(times).isGreaterThan(1));
         }
-        assertThat(runs.attempts(cell.run())).containsExactlyInAnyOrder("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
+        assertThat(runs.readAttempts(cell.run())).containsExactlyInAnyOrder("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
         awaitThat("ready again", () -> convoy.client().isReady());
         theAuditIsWhole();
     }
@@ -138,18 +138,18 @@ class DatabaseTroubleIT {
     @Order(3)
     void aServerThatDiesOfAFullDiskIsWaitedFor() throws Exception {
         try (FullDisk disk = new FullDisk(standby)) {
-            Talkers talkers = Talkers.start(15, convoy.client(), runs, world);
+            WebhookOnlyRuns talkers = WebhookOnlyRuns.start(15, convoy.client(), runs, world);
             awaitThat("under way", talkers::areUnderWay);
-            int logged = convoy.log().length();
+            int logged = convoy.readLog().length();
 
-            disk.fillWithLog();
+            disk.fillIncludingWal();
             awaitThat("told", () -> told(logged).stream().anyMatch(line -> line.contains(STANDSTILL)));
-            disk.makeRoom();
+            disk.freeSpace();
             standby.restart();
             runs = new KillRuns(standby.connect());
 
-            awaitThat("all ended", () -> talkers.haveEnded(runs));
-            talkers.eachStepHappenedOnce(runs);
+            awaitThat("all ended", () -> talkers.haveSucceeded(runs));
+            talkers.assertEachStepHappenedOnce(runs);
             itIsToldAndNotForEachRun(told(logged));
         }
         theAuditIsWhole();
@@ -164,7 +164,7 @@ class DatabaseTroubleIT {
 
     /** What the log has told since then, but for what was done. */
     private static List<String> told(int since) {
-        return convoy.log()
+        return convoy.readLog()
                 .substring(since)
                 .lines()
                 .filter(line -> !line.contains(" done: "))

@@ -14,19 +14,19 @@ import java.util.List;
 final class FullDisk implements AutoCloseable {
 
     /** The limit equals the size of a write-ahead log segment, so that the log can still be written. */
-    private static final String LARGEST_TABLE = Integer.toString(16 * 1024 * 1024);
+    private static final String TABLE_SIZE_LIMIT = Integer.toString(16 * 1024 * 1024);
 
-    private static final String NEXT_TO_NOTHING = Integer.toString(64 * 1024);
+    private static final String TINY_SIZE_LIMIT = Integer.toString(64 * 1024);
 
     /** These statements leave space for only one row per page, so that each new row needs a new page. */
-    private static final List<String> SPACIOUS = List.of(
+    private static final List<String> PADDING_STATEMENTS = List.of(
             "alter table step_attempt set (fillfactor = 10, autovacuum_enabled = off)",
             "alter table audit_entry set (fillfactor = 10, autovacuum_enabled = off)",
             "alter table step_attempt add column if not exists padding text default repeat('x', 900)",
             "alter table audit_entry add column if not exists padding text default repeat('x', 900)");
 
     /** These statements insert more rows than a table at the size limit has pages. */
-    private static final List<String> ROWS = List.of("""
+    private static final List<String> FILLER_INSERTS = List.of("""
             insert into step_attempt (run, step, direction, number, epoch, started_at, notes)
             select gen_random_uuid(), 'full', 'FORWARD', number, 0, now(), '[]' from generate_series(1, 2100) number
             """, """
@@ -40,13 +40,13 @@ final class FullDisk implements AutoCloseable {
         this.postgres = postgres;
         try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement()) {
-            for (String sql : SPACIOUS) {
+            for (String sql : PADDING_STATEMENTS) {
                 statement.execute(sql);
             }
             statement.execute("set session_replication_role to replica");
             // The rows are rolled back and never visible, but the space that they took stays allocated.
             connection.setAutoCommit(false);
-            for (String sql : ROWS) {
+            for (String sql : FILLER_INSERTS) {
                 statement.execute(sql);
             }
             connection.rollback();
@@ -54,31 +54,31 @@ final class FullDisk implements AutoCloseable {
     }
 
     void fill() throws IOException {
-        limit(LARGEST_TABLE);
+        limitFileSize(TABLE_SIZE_LIMIT);
     }
 
     /** Also blocks the write-ahead log. PostgreSQL then crashes, and either fails to recover or stays down. */
-    void fillWithLog() throws IOException {
-        limit(NEXT_TO_NOTHING);
+    void fillIncludingWal() throws IOException {
+        limitFileSize(TINY_SIZE_LIMIT);
     }
 
-    void makeRoom() throws IOException {
-        limit("unlimited");
+    void freeSpace() throws IOException {
+        limitFileSize("unlimited");
     }
 
     /** Sets the limit on all running PostgreSQL processes. Later ones inherit it from the postmaster. */
-    private void limit(String bytes) throws IOException {
+    private void limitFileSize(String bytes) throws IOException {
         if (!postgres.control().isRunning()) {
             return;
         }
         ProcessHandle postmaster = postgres.control().process();
-        limit(postmaster, bytes);
+        limitFileSize(postmaster, bytes);
         for (ProcessHandle child : postmaster.children().toList()) {
-            limit(child, bytes);
+            limitFileSize(child, bytes);
         }
     }
 
-    private static void limit(ProcessHandle process, String bytes) throws IOException {
+    private static void limitFileSize(ProcessHandle process, String bytes) throws IOException {
         try {
             // Only the soft limit is set, because it can be raised again without privileges.
             TestCommand.run(List.of("prlimit", "--pid", Long.toString(process.pid()), "--fsize=" + bytes + ":"));
@@ -92,6 +92,6 @@ final class FullDisk implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        makeRoom();
+        freeSpace();
     }
 }

@@ -5,8 +5,8 @@ import io.convoy.base.RunId;
 /** One cell of the crash test matrix: a run that is made to hang at {@code point} of its first step. */
 public record KillCell(RunId run, KillKind kind, KillPoint point) {
 
-    public static final String STEP = "cell";
-    static final String LAST = "last";
+    public static final String FIRST_STEP = "cell";
+    static final String LAST_STEP = "last";
 
     String cluster() {
         return "kill-" + run.toString().substring(0, 8);
@@ -31,7 +31,7 @@ public record KillCell(RunId run, KillKind kind, KillPoint point) {
     }
 
     /** Returns the key of the advisory lock on which the database makes the run wait. */
-    long key() {
+    long lockKey() {
         return run.value().getMostSignificantBits();
     }
 

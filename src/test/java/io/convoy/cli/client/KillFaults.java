@@ -16,7 +16,7 @@ import java.sql.Statement;
  */
 public final class KillFaults implements AutoCloseable {
 
-    private static final String INSTALL = """
+    private static final String INSTALL_SQL = """
             create table fault (key bigint primary key, run uuid not null, direction text not null, point text not null);
 
             create function wait_at(at_run uuid, at_step text, at_direction text, at_point text) returns void as $$
@@ -49,31 +49,31 @@ public final class KillFaults implements AutoCloseable {
                 execute function wait_in('AT_COMMIT_OF_SETTLEMENT');
             """;
 
-    private static final String ARM = "insert into fault (key, run, direction, point) values (?, ?, ?, ?)";
+    private static final String ARM_SQL = "insert into fault (key, run, direction, point) values (?, ?, ?, ?)";
 
     /** In {@code pg_locks}, a 64-bit lock key appears as two 32-bit halves. */
-    private static final String WAITING = """
+    private static final String COUNT_WAITERS_SQL = """
             select count(*) from pg_locks
             where locktype = 'advisory' and not granted and classid = ?::bigint::oid and objid = ?::bigint::oid
             """;
 
-    private final Connection locks;
+    private final Connection lockConnection;
 
     public KillFaults(TestPostgres postgres) throws SQLException {
-        locks = postgres.connect();
+        lockConnection = postgres.connect();
     }
 
-    public static void install(TestPostgres postgres) throws SQLException {
+    public static void installTriggers(TestPostgres postgres) throws SQLException {
         try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement()) {
-            statement.execute(INSTALL);
+            statement.execute(INSTALL_SQL);
         }
     }
 
-    public void arm(KillCell cell) throws SQLException {
-        run("select pg_advisory_lock(?)", cell.key());
-        try (PreparedStatement statement = locks.prepareStatement(ARM)) {
-            statement.setLong(1, cell.key());
+    public void armFault(KillCell cell) throws SQLException {
+        executeWithKey("select pg_advisory_lock(?)", cell.lockKey());
+        try (PreparedStatement statement = lockConnection.prepareStatement(ARM_SQL)) {
+            statement.setLong(1, cell.lockKey());
             statement.setObject(2, cell.run().value());
             statement.setString(3, cell.direction());
             statement.setString(4, cell.point().name());
@@ -82,9 +82,9 @@ public final class KillFaults implements AutoCloseable {
     }
 
     public boolean isWaiting(KillCell cell) throws SQLException {
-        try (PreparedStatement statement = locks.prepareStatement(WAITING)) {
-            statement.setLong(1, cell.key() >>> 32);
-            statement.setLong(2, cell.key() & 0xffffffffL);
+        try (PreparedStatement statement = lockConnection.prepareStatement(COUNT_WAITERS_SQL)) {
+            statement.setLong(1, cell.lockKey() >>> 32);
+            statement.setLong(2, cell.lockKey() & 0xffffffffL);
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
                 return row.getLong(1) > 0;
@@ -92,12 +92,12 @@ public final class KillFaults implements AutoCloseable {
         }
     }
 
-    public void letGo(KillCell cell) throws SQLException {
-        run("select pg_advisory_unlock(?)", cell.key());
+    public void releaseFault(KillCell cell) throws SQLException {
+        executeWithKey("select pg_advisory_unlock(?)", cell.lockKey());
     }
 
-    private void run(String sql, long key) throws SQLException {
-        try (PreparedStatement statement = locks.prepareStatement(sql)) {
+    private void executeWithKey(String sql, long key) throws SQLException {
+        try (PreparedStatement statement = lockConnection.prepareStatement(sql)) {
             statement.setLong(1, key);
             statement.execute();
         }
@@ -105,6 +105,6 @@ public final class KillFaults implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        locks.close();
+        lockConnection.close();
     }
 }

@@ -27,7 +27,7 @@ public enum KillKind {
     /** Has no external effect; an operator has already confirmed the step, which rules out a rollback. */
     POINT_OF_NO_RETURN;
 
-    Step step(String node) {
+    Step createStep(String node) {
         List<PlannedNode> nodes =
                 List.of(new PlannedNode(node, "rack1", Optional.of("127.0.7.1"), Optional.empty(), Optional.empty()));
         return switch (this) {
@@ -52,15 +52,15 @@ public enum KillKind {
      * Returns whether the step has an external effect, so that a test can block Convoy between the effect and its
      * response.
      */
-    public boolean acts() {
+    public boolean hasExternalEffect() {
         return this != GATE && this != POINT_OF_NO_RETURN;
     }
 
-    boolean asks() {
+    boolean needsConfirmation() {
         return this == GATE || this == POINT_OF_NO_RETURN;
     }
 
-    public boolean calls() {
+    public boolean callsWebhook() {
         return this == WEBHOOK || this == WEBHOOK_UNDONE;
     }
 }

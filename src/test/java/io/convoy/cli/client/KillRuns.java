@@ -27,28 +27,28 @@ import java.util.UUID;
 /** Inserts runs of synthetic plans into the database, as admission would have left them, and reads their results. */
 public final class KillRuns implements AutoCloseable {
 
-    private static final String PLAN = """
+    private static final String INSERT_PLAN = """
             insert into plan (cluster, revision, digest, document, blocked, created_at, created_by)
             values (?, 1, ?, ?, false, now(), 'ann')
             """;
 
-    private static final String RUN = """
+    private static final String INSERT_RUN = """
             insert into run (id, cluster, wave, plan_revision, plan_digest, state, step, direction, reason, epoch,
                              created_at, changed_at, started_by)
             values (?, ?, 'kill', 1, ?, ?, 0, ?, '', 0, now(), now(), 'ann')
             """;
 
-    private static final String BEGUN_BEFORE = """
+    private static final String INSERT_DONE_ATTEMPT = """
             insert into step_attempt (run, step, direction, number, epoch, started_at, ended_at, result, notes)
             values (?, 'cell', 'FORWARD', 1, 0, now(), now(), 'DONE', '[]')
             """;
 
-    private static final String UNDER_WAY = """
+    private static final String INSERT_OPEN_ATTEMPT = """
             insert into step_attempt (run, step, direction, number, epoch, started_at, notes)
             values (?, 'cell', ?, 1, -1, now(), '[]')
             """;
 
-    private static final String ANSWER = """
+    private static final String INSERT_CONFIRMATION = """
             insert into step_confirmation (run, step, comment, confirmed_by, confirmed_at, direction)
             values (?, 'cell', 'yes', 'ann', now(), 'FORWARD')
             """;
@@ -71,90 +71,90 @@ public final class KillRuns implements AutoCloseable {
             select pg_notify('convoy', 'RUN_DUE')
             """;
 
-    private final Connection database;
+    private final Connection connection;
 
     public KillRuns(TestPostgres postgres) throws SQLException {
         this(postgres.connect());
     }
 
-    KillRuns(Connection database) throws SQLException {
-        this.database = database;
-        try (Statement statement = database.createStatement()) {
+    KillRuns(Connection connection) throws SQLException {
+        this.connection = connection;
+        try (Statement statement = connection.createStatement()) {
             // This disables triggers for the session, so that the test's own faults do not block its writes.
             statement.execute("set session_replication_role to replica");
         }
     }
 
     /** Starts one run for each cell. Its plan has a step of the cell's kind, followed by a webhook. */
-    public void start(ConvoyClient convoy, List<KillCell> cells) throws SQLException {
-        importClusters(convoy, cells.stream().map(KillCell::cluster).toList());
+    public void startRuns(ConvoyClient client, List<KillCell> cells) throws SQLException {
+        importClusters(client, cells.stream().map(KillCell::cluster).toList());
         for (KillCell cell : cells) {
-            database.setAutoCommit(false);
-            Step step = cell.kind().step(cell.node());
+            connection.setAutoCommit(false);
+            Step step = cell.kind().createStep(cell.node());
             List<PlannedStep> steps = List.of(
-                    step(KillCell.STEP, step, cell.kind().isUndone()), step(KillCell.LAST, KillKind.webhook(), false));
-            insert(cell.run(), cell.cluster(), steps, cell.kind().isUndone());
+                    plannedStep(KillCell.FIRST_STEP, step, cell.kind().isUndone()), plannedStep(KillCell.LAST_STEP, KillKind.webhook(), false));
+            insertRun(cell.run(), cell.cluster(), steps, cell.kind().isUndone());
             if (cell.isUnderWay()) {
-                update(UNDER_WAY, cell.run().value(), cell.direction());
+                executeUpdate(INSERT_OPEN_ATTEMPT, cell.run().value(), cell.direction());
             }
-            if (cell.kind().asks()) {
-                update(ANSWER, cell.run().value());
+            if (cell.kind().needsConfirmation()) {
+                executeUpdate(INSERT_CONFIRMATION, cell.run().value());
             }
             scheduleAndCommit(List.of(cell.run()), Duration.ZERO);
         }
     }
 
     /** Starts runs that consist only of webhooks. Their due times are spread evenly over the period. */
-    public List<RunId> startTalkers(ConvoyClient convoy, int runs, int steps, Duration period) throws SQLException {
-        List<RunId> started = new ArrayList<>();
+    public List<RunId> startWebhookRuns(ConvoyClient client, int runs, int steps, Duration period) throws SQLException {
+        List<RunId> runIds = new ArrayList<>();
         for (int i = 0; i < runs; i++) {
-            started.add(RunId.random());
+            runIds.add(RunId.random());
         }
-        importClusters(convoy, started.stream().map(KillRuns::talker).toList());
+        importClusters(client, runIds.stream().map(KillRuns::webhookClusterName).toList());
         List<PlannedStep> plan = new ArrayList<>();
         for (int i = 0; i < steps; i++) {
-            plan.add(step("talk-" + i, KillKind.webhook(), false));
+            plan.add(plannedStep("talk-" + i, KillKind.webhook(), false));
         }
-        database.setAutoCommit(false);
-        for (RunId run : started) {
-            insert(run, talker(run), plan, false);
+        connection.setAutoCommit(false);
+        for (RunId run : runIds) {
+            insertRun(run, webhookClusterName(run), plan, false);
         }
-        scheduleAndCommit(started, period);
-        return started;
+        scheduleAndCommit(runIds, period);
+        return runIds;
     }
 
     /** An instance of an older release ignores these triggers, and finds the runs by itself within ten seconds. */
     private void scheduleAndCommit(List<RunId> runs, Duration period) throws SQLException {
         Object[] ids = runs.stream().map(RunId::value).toArray();
-        update(SCHEDULE, period.toMillis(), database.createArrayOf("uuid", ids));
-        database.commit();
-        database.setAutoCommit(true);
+        executeUpdate(SCHEDULE, period.toMillis(), connection.createArrayOf("uuid", ids));
+        connection.commit();
+        connection.setAutoCommit(true);
     }
 
     /** Deletes the jobs and triggers of all runs, which an older release would not have stored. */
     public void deleteTriggers() throws SQLException {
         for (String table : List.of("qrtz_simple_triggers", "qrtz_triggers", "qrtz_job_details")) {
-            update("delete from " + table + " where sched_name = 'runs'");
+            executeUpdate("delete from " + table + " where sched_name = 'runs'");
         }
     }
 
-    private static String talker(RunId run) {
+    private static String webhookClusterName(RunId run) {
         return "talk-" + run.toString().substring(0, 8);
     }
 
-    private void insert(RunId run, String cluster, List<PlannedStep> steps, boolean back) throws SQLException {
+    private void insertRun(RunId run, String cluster, List<PlannedStep> steps, boolean isRollingBack) throws SQLException {
         ChangePlan plan =
                 new ChangePlan("kill", new ClusterName(cluster), "test", "Counts.", List.of(), List.of(), steps);
         String digest = PlanSerializer.digestOf(plan).value();
-        update(PLAN, cluster, digest, PlanSerializer.toYaml(plan));
-        update(RUN, run.value(), cluster, digest, back ? "ROLLING_BACK" : "RUNNING", back ? "BACK" : "FORWARD");
-        if (back) {
-            update(BEGUN_BEFORE, run.value());
+        executeUpdate(INSERT_PLAN, cluster, digest, PlanSerializer.toYaml(plan));
+        executeUpdate(INSERT_RUN, run.value(), cluster, digest, isRollingBack ? "ROLLING_BACK" : "RUNNING", isRollingBack ? "BACK" : "FORWARD");
+        if (isRollingBack) {
+            executeUpdate(INSERT_DONE_ATTEMPT, run.value());
         }
     }
 
-    private static PlannedStep step(String id, Step apply, boolean undone) {
-        Undo undo = undone ? Undo.by(apply, "Counts.") : Undo.none("Not wanted.");
+    private static PlannedStep plannedStep(String id, Step apply, boolean hasUndo) {
+        Undo undo = hasUndo ? Undo.by(apply, "Counts.") : Undo.none("Not wanted.");
         return new PlannedStep(
                 new StepId(id),
                 "phase",
@@ -166,64 +166,64 @@ public final class KillRuns implements AutoCloseable {
                 Duration.ofHours(1));
     }
 
-    private static void importClusters(ConvoyClient convoy, List<String> names) {
+    private static void importClusters(ConvoyClient client, List<String> names) {
         Fleet fleet = new Fleet(
                 "kill-" + UUID.randomUUID().toString().substring(0, 8),
-                names.stream().map(TestClusters::moving).toList());
+                names.stream().map(TestClusters::withTargetDatacenter).toList());
         String file = InventoryExport.toYaml(fleet).replace("10.0.", "127.0.");
-        convoy.postBytes("/inventory/imports?format=yaml&dryRun=false", file.getBytes(StandardCharsets.UTF_8));
+        client.postBytes("/inventory/imports?format=yaml&dryRun=false", file.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the cells whose runs the instance currently holds. */
-    public List<KillCell> heldBy(TestInstance instance, List<KillCell> cells) throws SQLException {
-        List<String> held = texts("""
+    public List<KillCell> listHeldBy(TestInstance instance, List<KillCell> cells) throws SQLException {
+        List<String> heldRunIds = queryStrings("""
                 select trigger_name from qrtz_fired_triggers
                 where sched_name = 'runs' and state = 'EXECUTING' and instance_name like ?
-                """, instance.name() + "%");
+                """, instance.namePrefix() + "%");
         return cells.stream()
-                .filter(cell -> held.contains(cell.run().toString()))
+                .filter(cell -> heldRunIds.contains(cell.run().toString()))
                 .toList();
     }
 
-    public List<String> states(List<RunId> runs) throws SQLException {
+    public List<String> readStates(List<RunId> runs) throws SQLException {
         List<String> states = new ArrayList<>();
         for (RunId run : runs) {
-            states.addAll(texts("select state from run where id = ?", run.value()));
+            states.addAll(queryStrings("select state from run where id = ?", run.value()));
         }
         return states;
     }
 
     /** Returns one line for each attempt of the run, with its step, direction, number and result. */
-    public List<String> attempts(RunId run) throws SQLException {
-        return texts("""
+    public List<String> readAttempts(RunId run) throws SQLException {
+        return queryStrings("""
                 select concat_ws(' ', step, direction, number, result) from step_attempt where run = ?
                 order by step, direction, number
                 """, run.value());
     }
 
     /** Returns the steps that the audit log records as done or undone. */
-    public List<String> audited(RunId run) throws SQLException {
-        return texts("""
+    public List<String> readAuditedSteps(RunId run) throws SQLException {
+        return queryStrings("""
                 select details::json ->> 'step' from audit_entry
                 where act like 'step.%done%' and details::json ->> 'run' = ? order by sequence
                 """, run.toString());
     }
 
-    private List<String> texts(String sql, Object parameter) throws SQLException {
-        try (PreparedStatement statement = database.prepareStatement(sql)) {
+    private List<String> queryStrings(String sql, Object parameter) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setObject(1, parameter);
             try (ResultSet rows = statement.executeQuery()) {
-                List<String> texts = new ArrayList<>();
+                List<String> values = new ArrayList<>();
                 while (rows.next()) {
-                    texts.add(rows.getString(1));
+                    values.add(rows.getString(1));
                 }
-                return texts;
+                return values;
             }
         }
     }
 
-    private void update(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = database.prepareStatement(sql)) {
+    private void executeUpdate(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
             }
@@ -233,6 +233,6 @@ public final class KillRuns implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        database.close();
+        connection.close();
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
-import io.convoy.cli.commands.Shell.Answer;
+import io.convoy.cli.commands.CliRunner.CommandOutput;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class DailyCommandsTest {
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -85,7 +85,7 @@ class DailyCommandsTest {
         assertThat(done("release", shop)).contains("There was no hold on cluster:" + shop);
 
         assertThat(done("pause", shop, "--wait")).contains(shop + ": PAUSED");
-        assertThat(Shell.type("answer", shop).err()).contains("no step waits for an answer now");
+        assertThat(CliRunner.run("answer", shop).err()).contains("no step waits for an answer now");
         assertThat(done("rollback", shop, "--wait")).contains(shop + ": ROLLED_BACK");
         assertThat(done("wave", "list", "daily", "-o", "csv")).contains("ROLLED_BACK", "./convoy plan " + blog);
         assertThat(done("events", "--last", "50")).contains("hold.set", "hold.removed", "wave.started");
@@ -121,13 +121,13 @@ class DailyCommandsTest {
                 Files.writeString(directory.resolve("stuck.yaml"), "waves: [{name: daily, clusters: [" + stuck + "]}]");
         done("program", program.toString());
 
-        Answer plan = Shell.type("plan", stuck, "--directory", directory.toString());
+        CommandOutput plan = CliRunner.run("plan", stuck, "--directory", directory.toString());
 
         assertThat(plan.exitCode()).isEqualTo(2);
         assertThat(plan.out()).startsWith("BLOCKED: label pretend: 'soon' is not a duration.");
         done("wave", "start", "daily");
         assertThat(done("explain", stuck)).contains("Its plan is blocked: label pretend");
-        assertThat(Shell.type("approve", stuck).exitCode()).isEqualTo(1);
+        assertThat(CliRunner.run("approve", stuck).exitCode()).isEqualTo(1);
     }
 
     @Test
@@ -138,8 +138,8 @@ class DailyCommandsTest {
                 .contains("app=" + shop);
         assertThat(done("get", "limits")).contains("limit of 2 clusters at once");
         assertThat(done("explain", shop, "-o", "json")).contains("\"keptBy\"");
-        assertThat(Shell.type("get", "holds", "--state", "paused").err()).contains("Unknown query parameter");
-        assertThat(Shell.type("get", "clusters", "-l", "tier==gold").err()).contains("not a valid selector");
+        assertThat(CliRunner.run("get", "holds", "--state", "paused").err()).contains("Unknown query parameter");
+        assertThat(CliRunner.run("get", "clusters", "-l", "tier==gold").err()).contains("not a valid selector");
     }
 
     @Test
@@ -147,28 +147,28 @@ class DailyCommandsTest {
         Path other =
                 Files.writeString(directory.resolve("other.yaml"), "waves: [{name: daily, clusters: [" + shop + "]}]");
 
-        Answer file = Shell.type("diff", "program", other.toString());
+        CommandOutput file = CliRunner.run("diff", "program", other.toString());
 
         assertThat(file.exitCode()).isEqualTo(2);
         assertThat(file.out()).contains("- ").contains(blog);
         done("program", other.toString());
-        assertThat(Shell.type("diff", "program").exitCode()).isEqualTo(2);
+        assertThat(CliRunner.run("diff", "program").exitCode()).isEqualTo(2);
         assertThat(done("get", "versions")).contains("VERSION");
-        assertThat(Shell.type("diff", "plan", shop).err())
+        assertThat(CliRunner.run("diff", "plan", shop).err())
                 .contains("has no plan yet. Create one with ./convoy plan " + shop);
     }
 
     @Test
     void whatIsMissingIsAskedForByName() {
-        assertThat(Shell.type("wave", "start").exitCode()).isEqualTo(2);
-        assertThat(Shell.type("plan").err()).contains("Name a cluster");
-        assertThat(Shell.type("hold", shop + "x").err()).contains("Did you mean cluster:" + shop);
-        assertThat(Shell.typeOnly("completion").out()).contains("complete -F _complete_convoy");
+        assertThat(CliRunner.run("wave", "start").exitCode()).isEqualTo(2);
+        assertThat(CliRunner.run("plan").err()).contains("Name a cluster");
+        assertThat(CliRunner.run("hold", shop + "x").err()).contains("Did you mean cluster:" + shop);
+        assertThat(CliRunner.runWithoutServer("completion").out()).contains("complete -F _complete_convoy");
     }
 
     /** What a command prints that ends well. */
     private static String done(String... words) {
-        Answer answer = Shell.type(words);
+        CommandOutput answer = CliRunner.run(words);
         assertThat(answer.exitCode())
                 .as(String.join(" ", words) + ": " + answer.err())
                 .isZero();

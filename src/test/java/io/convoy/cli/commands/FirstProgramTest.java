@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
-import io.convoy.cli.commands.Shell.Answer;
+import io.convoy.cli.commands.CliRunner.CommandOutput;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
@@ -36,7 +36,7 @@ class FirstProgramTest {
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -63,7 +63,7 @@ class FirstProgramTest {
     private String type(String line) throws IOException {
         String[] parts =
                 renamed(line).replace("'kind=*'", "'name=*-" + own + "'").split(" > ", 2);
-        Answer answer = line.contains("simulate") ? Shell.typeOnly(words(parts[0])) : Shell.type(words(parts[0]));
+        CommandOutput answer = line.contains("simulate") ? CliRunner.runWithoutServer(words(parts[0])) : CliRunner.run(words(parts[0]));
         assertThat(answer.exitCode()).as(line + ": " + answer.err()).isZero();
         if (parts.length == 2) {
             Files.writeString(directory.resolve(parts[1]), answer.out());

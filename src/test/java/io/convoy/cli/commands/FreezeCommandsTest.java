@@ -32,25 +32,25 @@ class FreezeCommandsTest {
 
     @BeforeEach
     void importCluster() {
-        name = ApiClusters.imported();
+        name = ApiClusters.importNewCluster();
         path = "/api/v1/clusters/" + name;
-        guard.node(name, "10.0.0.1", true);
+        guard.addNode(name, "10.0.0.1", true);
     }
 
     @Test
     void aFreezeIsShownAuditedAndLifted() {
-        assertThat(Shell.type("freeze", name.value(), "--reason", "disk swap", "--until", "2h")
+        assertThat(CliRunner.run("freeze", name.value(), "--reason", "disk swap", "--until", "2h")
                         .out())
                 .contains("every node refuses");
 
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
         get(path + "/schema-changes").then().statusCode(423);
-        assertThat(Shell.type("status", name.value()).out()).contains("disk swap");
+        assertThat(CliRunner.run("status", name.value()).out()).contains("disk swap");
         assertThat(get("/ui/clusters/" + name).asString()).contains("disk swap", "/unfreeze");
 
-        assertThat(Shell.type("unfreeze", name.value()).exitCode()).isZero();
+        assertThat(CliRunner.run("unfreeze", name.value()).exitCode()).isZero();
 
-        assertThat(guard.dropsPass(name)).isTrue();
+        assertThat(guard.allowsDrops(name)).isTrue();
         get(path + "/schema-changes").then().statusCode(200);
         get(path + "/schema-freeze").then().statusCode(404);
         given().delete(path + "/schema-freeze").then().statusCode(204);
@@ -70,7 +70,7 @@ class FreezeCommandsTest {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> get(path + "/schema-freeze").statusCode() == 404);
 
-        assertThat(guard.dropsPass(name)).isTrue();
+        assertThat(guard.allowsDrops(name)).isTrue();
     }
 
     @Test
@@ -95,7 +95,7 @@ class FreezeCommandsTest {
                 .post("/ui/clusters/" + name + "/freeze")
                 .then()
                 .statusCode(303);
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
 
         given().redirects()
                 .follow(false)
@@ -103,7 +103,7 @@ class FreezeCommandsTest {
                 .post("/ui/clusters/" + name + "/unfreeze")
                 .then()
                 .statusCode(303);
-        assertThat(guard.dropsPass(name)).isTrue();
+        assertThat(guard.allowsDrops(name)).isTrue();
     }
 
     private void put(Map<String, String> body, int status) {

@@ -13,7 +13,7 @@ class HelpTest {
 
     @Test
     void everyCommandIsListedOnceByWhatOneWantsToDo() {
-        List<String> lines = Shell.typeOnly("--help").out().lines().toList();
+        List<String> lines = CliRunner.runWithoutServer("--help").out().lines().toList();
 
         assertThat(lines).contains("To start:", "Runs:");
         assertThat(ConvoyCommand.createCommandLine().getSubcommands().keySet())

@@ -64,14 +64,14 @@ class ManualProvisioningTest {
 
     @AfterEach
     void forgetTheProgram() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void eachActionIsShownEverywhereAndTheInventoryFollowsTheMove() throws IOException {
         importAndPlan(firstMove);
         run("approve", cluster, "--comment", "read");
-        ProgramCalls.put(
+        ProgramCalls.putProgram(
                         "limits: {clusters: 1}\nwaves: [{name: " + cluster + ", select: 'region=aws/" + cluster + "'}]")
                 .then()
                 .statusCode(200);
@@ -82,7 +82,7 @@ class ManualProvisioningTest {
                 "${env:KEY_PASSWORD}",
                 "port 18583.");
         assertThat(run("explain", cluster)).contains("waits for the operator").doesNotContain("It is moving");
-        assertThat(Shell.type("answer", cluster, "020-delete").err())
+        assertThat(CliRunner.run("answer", cluster, "020-delete").err())
                 .as("a deletion is not confirmed in advance")
                 .contains("does not ask for an answer");
 
@@ -149,8 +149,8 @@ class ManualProvisioningTest {
     void anUnknownProvisionerBlocksThePlanAndItsOrdersAreNotWritten() throws IOException {
         importFile(firstMove.replace("      settings:", "      provisioner: gcp-eu\n      settings:"));
 
-        Shell.Answer plan = Shell.type("plan", cluster, "--directory", directory.toString());
-        Shell.Answer orders = Shell.type(
+        CliRunner.CommandOutput plan = CliRunner.run("plan", cluster, "--directory", directory.toString());
+        CliRunner.CommandOutput orders = CliRunner.run(
                 "orders", cluster, "--write", directory.resolve("orders").toString());
 
         assertThat(plan.exitCode()).isEqualTo(2);
@@ -167,7 +167,7 @@ class ManualProvisioningTest {
         importAndPlan(firstMove);
         importFile(firstMove.replace("7 * 7", "8"));
 
-        assertThat(Shell.type("approve", cluster, "--comment", "read").err()).contains("stale", "target.settings.note");
+        assertThat(CliRunner.run("approve", cluster, "--comment", "read").err()).contains("stale", "target.settings.note");
     }
 
     private void awaitEverywhere(String... phrases) {
@@ -214,7 +214,7 @@ class ManualProvisioningTest {
     }
 
     private static String run(String... words) {
-        Shell.Answer answer = Shell.type(words);
+        CliRunner.CommandOutput answer = CliRunner.run(words);
         assertThat(answer.exitCode()).as(answer.err()).isZero();
         return answer.out();
     }

@@ -1,7 +1,7 @@
 package io.convoy.cli.commands;
 
-import static io.convoy.api.TokensForTests.token;
-import static io.convoy.api.TokensForTests.with;
+import static io.convoy.api.TokensForTests.createToken;
+import static io.convoy.api.TokensForTests.withToken;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,7 +54,7 @@ class WaysOutTest {
     @AfterEach
     void forgetTheProgram() {
         post("/abandon", Map.of("reason", "the test is over"));
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -81,7 +81,7 @@ class WaysOutTest {
 
     @Test
     void aGuardIsOverriddenOnlyByNamingExactlyWhatIsLost() {
-        guard.script(cluster, () -> List.of(SALARIES, AUDIT));
+        guard.scriptObjections(cluster, () -> List.of(SALARIES, AUDIT));
         start(ScriptedGuard.STEP, "staging");
         awaitExplanation("--lose topic:hr.salaries --lose topic:audit");
         type("answer", cluster, STEP);
@@ -129,7 +129,7 @@ class WaysOutTest {
 
     @Test
     void aProofThatCannotBeMadeIsOverriddenByNamingAllThatItProtects() {
-        guard.script(cluster, () -> {
+        guard.scriptObjections(cluster, () -> {
             throw new IllegalStateException("no node answers");
         });
         start(ScriptedGuard.STEP, "staging");
@@ -147,10 +147,10 @@ class WaysOutTest {
 
     @Test
     void aGuardThatObjectsAfterAnOverrideStillStopsTheStep() {
-        guard.script(cluster, List::of);
+        guard.scriptObjections(cluster, List::of);
         start(ScriptedGuard.STEP, "staging");
         type("pause", cluster, "--wait");
-        guard.script(cluster, () -> List.of(SALARIES));
+        guard.scriptObjections(cluster, () -> List.of(SALARIES));
 
         type("override", cluster, STEP, "--reason", "done by hand");
 
@@ -159,12 +159,12 @@ class WaysOutTest {
 
     @Test
     void aWaiverLeavesOutOnlyWhatItNames() {
-        guard.script(cluster, () -> List.of(REPORTS, StepObjection.waivable("client", "batch", "reads")));
+        guard.scriptObjections(cluster, () -> List.of(REPORTS, StepObjection.waivable("client", "batch", "reads")));
         start(ScriptedGuard.STEP, "staging");
         awaitExplanation("./convoy waive " + cluster + " 'group:it'\\''s $(late)' client:batch");
         type("answer", cluster, STEP);
 
-        assertThat(Shell.type("waive", cluster, "group:other", "--reason", "typo")
+        assertThat(CliRunner.run("waive", cluster, "group:other", "--reason", "typo")
                         .err())
                 .contains(REPORTS.name());
         type("waive", cluster, REPORTS.name(), "--reason", "retired job");
@@ -176,7 +176,7 @@ class WaysOutTest {
 
     @Test
     void anAbandonedRunListsWhatIsLeftAndStartsAgainOnlyWithANewPlan() {
-        guard.script(cluster, () -> List.of(SALARIES));
+        guard.scriptObjections(cluster, () -> List.of(SALARIES));
         start(ScriptedGuard.STEP, "staging");
         awaitExplanation(SALARIES.detail());
 
@@ -194,11 +194,11 @@ class WaysOutTest {
                 .contains("Do not delete topic:hr.salaries")
                 .doesNotContain("act-abandon");
         assertThat(get("/api/v1/today").asString()).contains("abandoned run of " + cluster);
-        assertThat(Shell.type("retry", cluster).err()).contains("./convoy plan " + cluster);
+        assertThat(CliRunner.run("retry", cluster).err()).contains("./convoy plan " + cluster);
 
         String abandoned = run;
-        planner.asks(new GeneralStep.Gate("Once more?"));
-        planAndApprove(token("ann", "administrator"));
+        planner.setStep(new GeneralStep.Gate("Once more?"));
+        planAndApprove(createToken("ann", "administrator"));
         await().atMost(Duration.ofMinutes(1)).until(() -> !abandoned.equals(findRun()));
         run = findRun();
     }
@@ -218,34 +218,34 @@ class WaysOutTest {
         start(new GeneralStep.Gate("Go on?"), "development");
         Map<String, Object> body = Map.of("reason", "alone");
 
-        for (String caller : List.of(token("ann", "administrator"), token("carl", "on-call"))) {
-            post(with(caller), "/steps/" + STEP + "/override", body)
+        for (String caller : List.of(createToken("ann", "administrator"), createToken("carl", "on-call"))) {
+            post(withToken(caller), "/steps/" + STEP + "/override", body)
                     .then()
                     .statusCode(403)
                     .body("missing", equalTo("move.override"));
-            post(with(caller), "/waivers", Map.of("reason", "alone", "names", List.of("group:a")))
+            post(withToken(caller), "/waivers", Map.of("reason", "alone", "names", List.of("group:a")))
                     .then()
                     .statusCode(403);
-            post(with(caller), "/abandon", body).then().statusCode(403);
+            post(withToken(caller), "/abandon", body).then().statusCode(403);
         }
-        post(with(token("bob", "operator")), "/abandon", body)
+        post(withToken(createToken("bob", "operator")), "/abandon", body)
                 .then()
                 .statusCode(200)
                 .body("state", equalTo("ABANDONED"));
     }
 
     private void start(GeneralStep step, String environment) {
-        planner.sees();
-        planner.asks(step);
-        given().body(ApiClusters.yaml(cluster)
+        planner.resetWithFacts();
+        planner.setStep(step);
+        given().body(ApiClusters.inventoryYaml(cluster)
                         .replace("cassandra-add-datacenter", FakePlanner.STRATEGY)
                         .replace("staging", environment))
                 .post("/api/v1/inventory/imports")
                 .then()
                 .statusCode(200);
-        token("bob", "operator");
-        planAndApprove(token("ann", "administrator"));
-        ProgramCalls.put("waves: [{name: " + cluster + ", clusters: [" + cluster + "]}]")
+        createToken("bob", "operator");
+        planAndApprove(createToken("ann", "administrator"));
+        ProgramCalls.putProgram("waves: [{name: " + cluster + ", clusters: [" + cluster + "]}]")
                 .then()
                 .statusCode(200);
         type("wave", "start", cluster);
@@ -257,7 +257,7 @@ class WaysOutTest {
     private void planAndApprove(String approver) {
         String plans = "/api/v1/clusters/" + cluster + "/plans";
         String digest = given().post(plans).then().statusCode(201).extract().path("digest");
-        with(approver)
+        withToken(approver)
                 .contentType(ContentType.JSON)
                 .body(Map.of("digest", digest))
                 .put(plans + "/latest/approval")
@@ -293,7 +293,7 @@ class WaysOutTest {
     }
 
     private static String type(String... words) {
-        Shell.Answer answer = Shell.type(words);
+        CliRunner.CommandOutput answer = CliRunner.run(words);
         assertThat(answer.exitCode()).as("%s%n%s", answer.out(), answer.err()).isZero();
         return answer.out();
     }

@@ -38,8 +38,8 @@ final class BenchPollers implements AutoCloseable {
     }
 
     /** Has Convoy know the cluster that is polled. */
-    static void prepare(ConvoyClient convoy) {
-        convoy.postBytes("/inventory/imports?format=yaml", INVENTORY.getBytes(StandardCharsets.UTF_8));
+    static void prepare(ConvoyClient client) {
+        client.postBytes("/inventory/imports?format=yaml", INVENTORY.getBytes(StandardCharsets.UTF_8));
     }
 
     static byte[] get(String path, String... headers) {

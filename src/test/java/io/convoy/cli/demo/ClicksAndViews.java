@@ -23,7 +23,7 @@ final class ClicksAndViews {
 
     private static final ZooKeeperLayout ENSEMBLE =
             new ZooKeeperLayout(new ClusterName("shared"), "zk_old", "127.31.9", 1);
-    static final Map<String, String> ALONE = Map.of(
+    static final Map<String, String> SINGLE_BROKER_SETTINGS = Map.of(
             "default.replication.factor", "1",
             "min.insync.replicas", "1",
             "offsets.topic.num.partitions", "1",
@@ -61,58 +61,58 @@ final class ClicksAndViews {
                       nodes: [{name: kafka-new-1, address: 127.31.2.1, rack: kafka_new-r1}]
             """;
 
-    private final LabCluster old;
+    private final LabCluster oldCluster;
 
-    private ClicksAndViews(LabCluster old) {
-        this.old = old;
+    private ClicksAndViews(LabCluster oldCluster) {
+        this.oldCluster = oldCluster;
     }
 
-    private static KafkaLayout layout(String cluster, String datacenter, String block) {
-        return KafkaLayout.newCluster(cluster, datacenter, block, 1)
-                .withSettings(ALONE)
+    private static KafkaLayout layout(String cluster, String datacenter, String subnet) {
+        return KafkaLayout.newCluster(cluster, datacenter, subnet, 1)
+                .withSettings(SINGLE_BROKER_SETTINGS)
                 .onZooKeeper(ENSEMBLE.endpoints().get(0) + "/" + cluster);
     }
 
     static ClicksAndViews start() {
         TestLab.lab().defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
-        LabCluster old = TestLab.lab().defineKafkaCluster(OLD.cluster(), OLD.orders());
-        List.of(old, TestLab.lab().defineKafkaCluster(VIEWS.cluster(), VIEWS.orders())).parallelStream()
+        LabCluster oldCluster = TestLab.lab().defineKafkaCluster(OLD.cluster(), OLD.orders());
+        List.of(oldCluster, TestLab.lab().defineKafkaCluster(VIEWS.cluster(), VIEWS.orders())).parallelStream()
                 .forEach(LabCluster::start);
-        load(VIEWS, "seen");
-        return new ClicksAndViews(old);
+        loadTopic(VIEWS, "seen");
+        return new ClicksAndViews(oldCluster);
     }
 
     static byte[] inventory() {
         return INVENTORY.getBytes(StandardCharsets.UTF_8);
     }
 
-    static String before() {
+    static String oldBootstrapServers() {
         return OLD.bootstrapServers();
     }
 
-    static String after() {
+    static String newBootstrapServers() {
         return NEW.bootstrapServers();
     }
 
     /** Stops the old broker cleanly, as its owner would before deleting it, so that ZooKeeper notices at once. */
     void stopOldBroker() {
-        old.nodes().forEach(LabNode::stop);
+        oldCluster.nodes().forEach(LabNode::stop);
     }
 
     /** Creates a topic in each cluster, which shows that both can write metadata. */
-    void useBoth() {
-        load(NEW, "after");
-        load(VIEWS, "after");
+    void createTopicInBothClusters() {
+        loadTopic(NEW, "after");
+        loadTopic(VIEWS, "after");
     }
 
-    private static void load(KafkaLayout layout, String topic) {
+    private static void loadTopic(KafkaLayout layout, String topic) {
         TopicLoader.load(layout.bootstrapServers(), new TopicLoadSpec(topic, 1, 1, ByteSize.parse("1MiB")));
     }
 
-    static void discard() {
-        List<String> own = List.of("shared", "clicks", "views");
+    static void deleteNodes() {
+        List<String> clusterNames = List.of("shared", "clicks", "views");
         TestLab.lab().directory().nodes().stream()
-                .filter(node -> own.contains(node.description().cluster()))
+                .filter(node -> clusterNames.contains(node.description().cluster()))
                 .forEach(LabNode::retire);
     }
 }

@@ -16,7 +16,7 @@ class HostileBrokerIT {
     @Test
     void onlyThatOneRequestFails() {
         new DemoDirectory(PLACE).deleteServerData();
-        try (HostileServer broker = new HostileServer(HostileServer.Manner.WEB);
+        try (HostileServer broker = new HostileServer(HostileServer.Behaviour.WEB);
                 TestInstance convoy =
                         new TestInstance(PLACE, Map.of("JAVA_TOOL_OPTIONS", "-XX:+ExitOnOutOfMemoryError"))) {
             String address = "127.0.0.1:" + broker.port();
@@ -25,7 +25,7 @@ class HostileBrokerIT {
                             convoy.client().post("/inventory/discoveries", Map.of("address", "kafka://" + address)))
                     .hasMessageContaining(address);
 
-            assertThat(convoy.log()).contains("announced an answer of 1213486160 bytes");
+            assertThat(convoy.readLog()).contains("announced an answer of 1213486160 bytes");
             assertThat(convoy.client().get("/clusters").path("items")).isEmpty();
         }
     }

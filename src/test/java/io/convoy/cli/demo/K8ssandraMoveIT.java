@@ -46,8 +46,8 @@ class K8ssandraMoveIT {
     @Order(1)
     @Tag("nightly")
     void itIsRolledBackFromEachPhase(String step) {
-        JsonNode plan = rig.unblockedPlan();
-        String run = rig.begin(plan);
+        JsonNode plan = rig.awaitUnblockedPlan();
+        String run = rig.startRun(plan);
         rig.convoy().awaitBegun(run, step);
         if (step.equals("apply-cluster")) {
             rig.convoy().awaitStep(run, step, seen -> seen.at("/progress/detail")
@@ -57,19 +57,19 @@ class K8ssandraMoveIT {
 
         rig.convoy().rollBack(run);
 
-        rig.endsAsItBegan(plan);
+        rig.rollBackAndAssertRestored(plan);
     }
 
     @Test
     @Order(2)
     void itMovesForGoodThoughConvoyIsKilled() {
-        String run = rig.begin(rig.unblockedPlan());
+        String run = rig.startRun(rig.awaitUnblockedPlan());
         TestConvoy convoy = rig.convoy();
 
-        convoy.killAt(run, "apply-cluster");
-        convoy.cutOver(run, rig.users());
-        convoy.killAt(run, "decommission-node");
+        convoy.killAndRestartAt(run, "apply-cluster");
+        convoy.cutOver(run, rig.workload());
+        convoy.killAndRestartAt(run, "decommission-node");
 
-        rig.endsOnTheNewSide();
+        rig.finishAndAssertMigrated();
     }
 }

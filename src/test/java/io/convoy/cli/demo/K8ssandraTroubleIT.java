@@ -62,11 +62,11 @@ class K8ssandraTroubleIT {
         rig.convoy().importInventory(rig.shop().completeInventory(forwarded).getBytes(StandardCharsets.UTF_8));
         try (TestKubelet old = new TestKubelet(servers.oldCluster());
                 TestKubelet fresh = new TestKubelet(servers.newCluster())) {
-            JsonNode plan = rig.unblockedPlan();
-            rig.convoy().awaitBegun(rig.begin(plan), "verify-datacenter");
-            assertThat(List.of(old.open(), fresh.open())).doesNotContain(0);
+            JsonNode plan = rig.awaitUnblockedPlan();
+            rig.convoy().awaitBegun(rig.startRun(plan), "verify-datacenter");
+            assertThat(List.of(old.openConnections(), fresh.openConnections())).doesNotContain(0);
 
-            rig.endsAsItBegan(plan);
+            rig.rollBackAndAssertRestored(plan);
         }
     }
 
@@ -77,25 +77,25 @@ class K8ssandraTroubleIT {
         K8ssandraLab kubernetes = rig.shop().kubernetes();
         String standard = inventory().replace("context: new,", "context: new, rebuild: standard,");
         convoy.importInventory(rig.shop().completeInventory(standard).getBytes(StandardCharsets.UTF_8));
-        String run = rig.begin(rig.unblockedPlan());
+        String run = rig.startRun(rig.awaitUnblockedPlan());
 
-        convoy.killAt(run, "pause-operators");
-        convoy.killAt(run, "apply-cluster");
+        convoy.killAndRestartAt(run, "pause-operators");
+        convoy.killAndRestartAt(run, "apply-cluster");
         isAwayForTwoMinutes(kubernetes.servers().newCluster(), run);
         convoy.awaitBegun(run, "join-datacenter");
         kubernetes.operators().failNextRebuildOf("shop-dc-east2-r1-sts-0");
         kubernetes.operators().failNextRebuildOf("shop-dc-new-r2-sts-0");
         // Killed before it has noted the job that fails, Convoy would ask for another one and never hear of the first.
         convoy.awaitFailure(run, "rebuild-pods");
-        convoy.killAt(run, "rebuild-pods");
-        convoy.killAt(run, "replicate-shop-2");
-        convoy.killAt(run, "rebuild-by-operator");
+        convoy.killAndRestartAt(run, "rebuild-pods");
+        convoy.killAndRestartAt(run, "replicate-shop-2");
+        convoy.killAndRestartAt(run, "rebuild-by-operator");
         convoy.awaitBegun(run, "gate");
         somebodyScalesAnOperatorUp(kubernetes.oldApi(), run);
-        rig.users().cutOver();
+        rig.workload().cutOver();
         assertThat(convoy.finishKilledInEachPhase(run, Map.of())).contains("cutover", "retirement");
 
-        rig.endsOnTheNewSide();
+        rig.finishAndAssertMigrated();
         assertThat(convoy.client().get("/runs/" + run).toString())
                 .contains("The rebuild failed on shop-dc-east2-r1-sts-0")
                 .contains("The task dc-new-rebuild has failed: 1 of 2 pods are rebuilt")
@@ -122,8 +122,8 @@ class K8ssandraTroubleIT {
         old.mergePatch(LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator-cass-operator"), change);
 
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-            assertThat(rig.oldOperators()).containsOnly(0);
-            assertThat(ShopRig.PLACE.serverLog()).content().contains("is moving, and is paused again");
+            assertThat(rig.readOldOperatorReplicas()).containsOnly(0);
+            assertThat(ShopRig.DEMO_DIRECTORY.serverLog()).content().contains("is moving, and is paused again");
         });
         if (TestConvoy.isStopped(rig.convoy().client().get("/runs/" + run))) {
             rig.convoy().client().post("/runs/" + run + "/retry", Map.of());

@@ -28,7 +28,7 @@ class KafkaStrategiesIT {
 
     private static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
     private static final KafkaLayout OLD =
-            KafkaLayout.newCluster("trips", "old", "127.33.1", 1).withSettings(ClicksAndViews.ALONE);
+            KafkaLayout.newCluster("trips", "old", "127.33.1", 1).withSettings(ClicksAndViews.SINGLE_BROKER_SETTINGS);
     private static final String BEFORE = OLD.bootstrapServers();
     private static final String AFTER = "127.33.2.1:9092";
     private static final String SUPERUSER = "super:never-to-be-seen";
@@ -52,7 +52,7 @@ class KafkaStrategiesIT {
 
     @BeforeEach
     void startConvoy() {
-        TestLab.rest();
+        TestLab.stopSource();
         discard();
         PLACE.deleteServerData();
         convoy = new TestConvoy(PLACE, OLD.cluster(), Map.of("TRIPS_ZOOKEEPER", SUPERUSER));
@@ -74,25 +74,25 @@ class KafkaStrategiesIT {
     void drainOut() {
         start(OLD, KRAFT, "strategy: kafka-drain-out");
         try (PairWitness witness = PairWitness.start(BEFORE, 20)) {
-            List<PairWitness.Holding> topics = new ArrayList<>();
+            List<PairWitness.TopicContents> topics = new ArrayList<>();
             Runnable leave = () -> {
-                witness.leaveFirst();
-                topics.add(witness.holding(BEFORE));
+                witness.stopFirstConsumer();
+                topics.add(witness.readTopic(BEFORE));
             };
 
             Set<String> killed = move(Map.of(
                     "consumers-read-both",
-                    () -> witness.readToo(AFTER),
+                    () -> witness.addConsumer(AFTER),
                     "switch-producers",
-                    () -> witness.sendTo(AFTER),
+                    () -> witness.switchProducerTo(AFTER),
                     "point-of-no-return",
                     leave));
 
             witness.stop();
-            topics.add(witness.holding(AFTER));
+            topics.add(witness.readTopic(AFTER));
             assertThat(killed).contains("provision", "consumers", "producers", "drain", "retirement");
-            assertThat(witness.report(topics))
-                    .isEqualTo(new PairWitness.Report(witness.acknowledged(), 0, 0, 0, 0, 0, 0));
+            assertThat(witness.stopAndReport(topics))
+                    .isEqualTo(new PairWitness.Report(witness.acknowledgedCount(), 0, 0, 0, 0, 0, 0));
         }
     }
 
@@ -102,14 +102,14 @@ class KafkaStrategiesIT {
         try (PairWitness witness = PairWitness.start(BEFORE, 20)) {
             Set<String> killed = move(Map.of(
                     "stop-consumers",
-                    witness::leaveFirst,
+                    witness::stopFirstConsumer,
                     "start-consumers",
-                    () -> witness.readToo(AFTER),
+                    () -> witness.addConsumer(AFTER),
                     "switch-producers",
-                    () -> witness.sendTo(AFTER)));
+                    () -> witness.switchProducerTo(AFTER)));
 
             witness.stop();
-            PairWitness.Report report = witness.report(List.of(witness.holding(AFTER)));
+            PairWitness.Report report = witness.stopAndReport(List.of(witness.readTopic(AFTER)));
             assertThat(killed).contains("provision", "mirror", "consumers", "producers", "retirement");
             assertThat(List.of(report.lost(), report.undelivered(), report.duplicated(), report.errors()))
                     .as(report.text())
@@ -138,7 +138,7 @@ class KafkaStrategiesIT {
                         + "}",
                 "strategy: kafka-shared-cluster, zookeeperServers: [127.33.4.1:2181, 127.33.4.2:2181,"
                         + " 127.33.4.3:2181]");
-        assertThat(convoy.plan().toString()).contains("promote-metadata");
+        assertThat(convoy.createPlan().toString()).contains("promote-metadata");
 
         moveShared();
     }
@@ -177,11 +177,11 @@ class KafkaStrategiesIT {
 
     @SuppressWarnings("SystemOut")
     private Set<String> move(Map<String, Runnable> people) {
-        convoy.approve(convoy.plan());
+        convoy.approvePlan(convoy.createPlan());
         convoy.startWave("trips");
-        Set<String> killed = convoy.finishKilledInEachPhase(convoy.run(1), people);
+        Set<String> killed = convoy.finishKilledInEachPhase(convoy.awaitRunId(1), people);
         System.out.println("Convoy was killed in " + killed);
-        assertThat(convoy.auditIsIntact()).isTrue();
+        assertThat(convoy.isAuditIntact()).isTrue();
         return killed;
     }
 }

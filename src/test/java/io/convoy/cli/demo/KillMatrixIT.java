@@ -9,8 +9,8 @@ import io.convoy.cli.client.KillFaults;
 import io.convoy.cli.client.KillKind;
 import io.convoy.cli.client.KillPoint;
 import io.convoy.cli.client.KillRuns;
-import io.convoy.cli.client.KillWorld;
-import io.convoy.cli.client.Talkers;
+import io.convoy.cli.client.FakeExternalSystems;
+import io.convoy.cli.client.WebhookOnlyRuns;
 import io.convoy.cli.server.TestPostgres;
 import io.convoy.lab.nodes.TestLab;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class KillMatrixIT {
     private static final Duration LONGEST = Duration.ofMinutes(3);
 
     private static TestPostgres postgres;
-    private static KillWorld world;
+    private static FakeExternalSystems world;
     private static TestInstance one;
     private static TestInstance other;
     private static KillFaults faults;
@@ -59,16 +59,16 @@ class KillMatrixIT {
 
     @BeforeAll
     static void startTwoConvoys() throws Exception {
-        TestLab.rest();
+        TestLab.stopSource();
         new DemoDirectory(PLACE).deleteServerData();
         postgres = new TestPostgres(new DemoDirectory(PLACE));
-        world = new KillWorld(java.nio.file.Files.createTempDirectory(PLACE, "world"));
+        world = new FakeExternalSystems(java.nio.file.Files.createTempDirectory(PLACE, "world"));
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.putAll(world.environment());
         environment.put("CONVOY_HOOKS_WEBHOOK_TIMEOUT", "60s");
         one = new TestInstance(PLACE.resolve("one"), environment);
         other = new TestInstance(PLACE.resolve("other"), environment);
-        KillFaults.install(postgres);
+        KillFaults.installTriggers(postgres);
         faults = new KillFaults(postgres);
         runs = new KillRuns(postgres);
     }
@@ -100,19 +100,19 @@ class KillMatrixIT {
         hang(cells.subList(0, cells.size() - 1));
         hang(cells.subList(cells.size() - 1, cells.size()));
         // The instance that survives the first kill needs a free worker.
-        if (runs.heldBy(one, cells).size() < runs.heldBy(other, cells).size()) {
+        if (runs.listHeldBy(one, cells).size() < runs.listHeldBy(other, cells).size()) {
             TestInstance busier = other;
             other = one;
             one = busier;
         }
-        List<KillCell> ofOne = runs.heldBy(one, cells);
-        List<KillCell> ofOther = runs.heldBy(other, cells);
+        List<KillCell> ofOne = runs.listHeldBy(one, cells);
+        List<KillCell> ofOther = runs.listHeldBy(other, cells);
         assertThat(ofOne.size() + ofOther.size()).isEqualTo(cells.size());
 
         CompletableFuture<Void> oneIsBack = kill(one);
         letGo(ofOne);
         long killed = System.nanoTime();
-        awaitThat("taken over", () -> runs.heldBy(other, ofOne).size() + ended(ofOne) > 0);
+        awaitThat("taken over", () -> runs.listHeldBy(other, ofOne).size() + ended(ofOne) > 0);
         LOG.infof("The first run went on elsewhere %d ms after kill -9", (System.nanoTime() - killed) / 1_000_000);
         CompletableFuture<Void> otherIsBack = kill(other);
         letGo(ofOther);
@@ -133,28 +133,28 @@ class KillMatrixIT {
         TestInstance asleep = holder(cell);
         TestInstance awake = asleep == one ? other : one;
 
-        asleep.stop();
-        awaitThat("taken over", () -> !runs.heldBy(awake, List.of(cell)).isEmpty());
+        asleep.suspend();
+        awaitThat("taken over", () -> !runs.listHeldBy(awake, List.of(cell)).isEmpty());
         letGo(List.of(cell));
         awaitEnd(List.of(cell.run()));
-        asleep.wake();
+        asleep.resume();
 
-        awaitThat("refused", () -> asleep.log().contains(cell.run() + " has moved on since epoch"));
+        awaitThat("refused", () -> asleep.readLog().contains(cell.run() + " has moved on since epoch"));
         happenedOnce(cell);
     }
 
     @Test
     @Order(3)
     void aDatabaseThatIsKilledAtItsCommitsLosesNothingAndDoublesNothing() throws Exception {
-        Talkers talkers = Talkers.start(30, one.client(), runs, world);
+        WebhookOnlyRuns talkers = WebhookOnlyRuns.start(30, one.client(), runs, world);
         awaitThat("under way", talkers::areUnderWay);
 
         postgres.kill();
-        postgres.startAgain();
+        postgres.restart();
         connect();
 
-        awaitThat("all ended", () -> talkers.haveEnded(runs));
-        talkers.eachStepHappenedOnce(runs);
+        awaitThat("all ended", () -> talkers.haveSucceeded(runs));
+        talkers.assertEachStepHappenedOnce(runs);
     }
 
     @Test
@@ -187,7 +187,7 @@ class KillMatrixIT {
         List<KillCell> cells = new ArrayList<>();
         for (KillKind kind : KillKind.values()) {
             Stream.of(points)
-                    .filter(point -> point != KillPoint.AFTER_EFFECT || kind.acts())
+                    .filter(point -> point != KillPoint.AFTER_EFFECT || kind.hasExternalEffect())
                     .forEach(point -> cells.add(new KillCell(RunId.random(), kind, point)));
         }
         return cells;
@@ -197,27 +197,27 @@ class KillMatrixIT {
     private static void hang(List<KillCell> cells) throws Exception {
         for (KillCell cell : cells) {
             if (cell.point() == KillPoint.AFTER_EFFECT) {
-                world.hold(cell);
+                world.holdResponse(cell);
             } else {
-                faults.arm(cell);
+                faults.armFault(cell);
             }
         }
-        runs.start(one.client(), cells);
+        runs.startRuns(one.client(), cells);
         for (KillCell cell : cells) {
             awaitThat(cell.toString(), () -> hangs(cell));
         }
     }
 
     private static boolean hangs(KillCell cell) throws SQLException, IOException {
-        return cell.point() == KillPoint.AFTER_EFFECT ? world.hasHappened(cell) : faults.isWaiting(cell);
+        return cell.point() == KillPoint.AFTER_EFFECT ? world.hasEffectHappened(cell) : faults.isWaiting(cell);
     }
 
     private static void letGo(List<KillCell> cells) throws SQLException, IOException {
         for (KillCell cell : cells) {
             if (cell.point() == KillPoint.AFTER_EFFECT) {
-                world.letGo(cell);
+                world.releaseResponse(cell);
             } else {
-                faults.letGo(cell);
+                faults.releaseFault(cell);
             }
         }
     }
@@ -225,21 +225,21 @@ class KillMatrixIT {
     /** It comes back by itself. */
     private static CompletableFuture<Void> kill(TestInstance instance) {
         instance.kill();
-        return CompletableFuture.runAsync(instance::startAgain);
+        return CompletableFuture.runAsync(instance::restart);
     }
 
     private static TestInstance holder(KillCell cell) throws SQLException {
-        return runs.heldBy(one, List.of(cell)).isEmpty() ? other : one;
+        return runs.listHeldBy(one, List.of(cell)).isEmpty() ? other : one;
     }
 
     private static long ended(List<KillCell> cells) throws SQLException {
-        return runs.states(cells.stream().map(KillCell::run).toList()).stream()
+        return runs.readStates(cells.stream().map(KillCell::run).toList()).stream()
                 .filter(KillMatrixIT::isFinal)
                 .count();
     }
 
     private static void awaitEnd(List<RunId> started) {
-        awaitThat("all ended", () -> runs.states(started).stream().allMatch(KillMatrixIT::isFinal));
+        awaitThat("all ended", () -> runs.readStates(started).stream().allMatch(KillMatrixIT::isFinal));
     }
 
     private static boolean isFinal(String state) {
@@ -247,21 +247,21 @@ class KillMatrixIT {
     }
 
     private static void happenedOnce(KillCell cell) throws SQLException, IOException {
-        String done = KillCell.STEP + " " + cell.direction() + " 1 DONE";
-        assertThat(runs.attempts(cell.run()))
+        String done = KillCell.FIRST_STEP + " " + cell.direction() + " 1 DONE";
+        assertThat(runs.readAttempts(cell.run()))
                 .as("%s", cell)
                 .containsOnlyOnce(done)
                 .allMatch(text -> text.endsWith(" 1 DONE"));
-        assertThat(runs.audited(cell.run()))
+        assertThat(runs.readAuditedSteps(cell.run()))
                 .as("%s", cell)
                 .doesNotHaveDuplicates()
-                .contains(KillCell.STEP);
-        if (cell.kind().calls()) {
-            assertThat(world.deliveries().get(cell.webhookId(KillCell.STEP)))
+                .contains(KillCell.FIRST_STEP);
+        if (cell.kind().callsWebhook()) {
+            assertThat(world.deliveries().get(cell.webhookId(KillCell.FIRST_STEP)))
                     .as("deliveries of one id, %s", cell)
                     .isBetween(1, isUnknown(cell.point()) ? 3 : 1);
-        } else if (cell.kind().acts()) {
-            assertThat(world.effects().stream().filter(effect -> effect.endsWith(" " + cell.node())))
+        } else if (cell.kind().hasExternalEffect()) {
+            assertThat(world.readProvisionerEffects().stream().filter(effect -> effect.endsWith(" " + cell.node())))
                     .as("%s", cell)
                     .containsExactly((cell.kind() == KillKind.RETIRE ? "retire " : "provide ") + cell.node());
         }

@@ -56,7 +56,7 @@ class KilledConvoyIT {
         permits.freeze();
         try {
             assertThat(allowedToDrop()).isFalse();
-            assertThat(rig.unblockedPlan().toString())
+            assertThat(rig.awaitUnblockedPlan().toString())
                     .contains("auto_bootstrap")
                     .doesNotContain("drop_truncate_table_enabled", "alter_table_enabled", "drop_keyspace_enabled");
         } finally {
@@ -68,15 +68,15 @@ class KilledConvoyIT {
     @Test
     @Order(1)
     void aPlanThatANewKeyspaceMadeStaleIsNotCarriedOut() {
-        JsonNode plan = rig.unblockedPlan();
-        convoy.approve(plan);
+        JsonNode plan = rig.awaitUnblockedPlan();
+        convoy.approvePlan(plan);
         execute("CREATE KEYSPACE sudden WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 3}");
 
         convoy.startWave("pilot");
 
-        await().atMost(Duration.ofMinutes(3)).until(convoy::explanation, reason -> reason.contains("sudden"));
+        await().atMost(Duration.ofMinutes(3)).until(convoy::readExplanation, reason -> reason.contains("sudden"));
         assertThat(convoy.client().get("/runs").path("items")).isEmpty();
-        assertThatThrownBy(() -> convoy.approve(plan))
+        assertThatThrownBy(() -> convoy.approvePlan(plan))
                 .isInstanceOf(ApiErrorException.class)
                 .hasMessageContaining("sudden");
         convoy.client().post("/waves/pilot/pause", Map.of());
@@ -86,16 +86,16 @@ class KilledConvoyIT {
     @Test
     @Order(2)
     void convoyIsKilledInARebuildAndTheMigrationIsRolledBack() {
-        JsonNode before = rig.unblockedPlan();
-        convoy.approve(before);
+        JsonNode before = rig.awaitUnblockedPlan();
+        convoy.approvePlan(before);
         TestJmx.throttleStreams(OrdersDemoCluster.oldAddresses(), 1);
         convoy.startWave("pilot");
-        String run = convoy.run(1);
+        String run = convoy.awaitRunId(1);
         convoy.awaitStep(run, "rebuild-datacenter", KilledConvoyIT::streams);
 
         convoy.kill();
         assertThat(allowedToDrop()).as("the frozen cluster, without Convoy").isFalse();
-        convoy.startAgain();
+        convoy.restart();
         permits.freeze();
         TestJmx.throttleStreams(OrdersDemoCluster.oldAddresses(), 0);
         convoy.awaitBegun(run, "verify-datacenter");
@@ -117,7 +117,7 @@ class KilledConvoyIT {
         assertThat(allowedToDrop())
                 .as("the holder of a permit, while the rollback waits")
                 .isTrue();
-        assertThat(TestConvoy.items(convoy.status().path("nodes"))
+        assertThat(TestConvoy.streamItems(convoy.readStatus().path("nodes"))
                         .map(node -> node.path("lifecycle").asText()))
                 .hasSize(6)
                 .containsOnly("RUNNING");
@@ -125,8 +125,8 @@ class KilledConvoyIT {
 
         JsonNode end = convoy.awaitEnd(run);
         assertThat(end.path("state").asText()).isEqualTo("ROLLED_BACK");
-        assertThat(SourceFacts.findChangedFacts(before, rig.unblockedPlan())).isEmpty();
-        await().atMost(Duration.ofMinutes(3)).until(convoy::schemaChangesAllowed);
+        assertThat(SourceFacts.findChangedFacts(before, rig.awaitUnblockedPlan())).isEmpty();
+        await().atMost(Duration.ofMinutes(3)).until(convoy::areSchemaChangesAllowed);
         assertThat(allowedToDrop()).isTrue();
         assertThat(eachStepWasDoneAtMostOnce(end)).isTrue();
     }
@@ -135,31 +135,31 @@ class KilledConvoyIT {
     @Order(3)
     @Tag("nightly")
     void theSecondMigrationSurvivesDeathsInAnAlterAndInADecommission() {
-        convoy.approve(rig.unblockedPlan());
+        convoy.approvePlan(rig.awaitUnblockedPlan());
         convoy.startWave("again");
-        String run = convoy.run(2);
+        String run = convoy.awaitRunId(2);
         convoy.awaitStep(run, "set-replication", step -> true);
         convoy.kill();
-        convoy.startAgain();
+        convoy.restart();
 
         convoy.cutOver(run, rig.clients());
         hasMoved = true;
         convoy.awaitStep(
                 run, "decommission-node", step -> !step.path("progress").isNull());
         convoy.kill();
-        convoy.startAgain();
+        convoy.restart();
 
         JsonNode end = convoy.awaitEnd(run);
         assertThat(end.path("state").asText()).isEqualTo("SUCCEEDED");
         assertThat(eachStepWasDoneAtMostOnce(end)).isTrue();
-        assertThat(convoy.auditIsIntact()).isTrue();
-        await().atMost(Duration.ofMinutes(3)).until(convoy::schemaChangesAllowed);
+        assertThat(convoy.isAuditIntact()).isTrue();
+        await().atMost(Duration.ofMinutes(3)).until(convoy::areSchemaChangesAllowed);
     }
 
     @Test
     @Order(4)
     void nothingWasLostAndNobodyWasRefused() {
-        rig.nothingWasLostAndNobodyWasRefused(presentNodes());
+        rig.assertNoDataLossOrFailedDrops(presentNodes());
     }
 
     @Test
@@ -180,17 +180,17 @@ class KilledConvoyIT {
     }
 
     private static boolean streams(JsonNode step) {
-        return TestConvoy.items(step.at("/progress/parts"))
+        return TestConvoy.streamItems(step.at("/progress/parts"))
                 .anyMatch(part -> part.path("detail").asText().contains("streams"));
     }
 
     private static boolean eachStepWasDoneAtMostOnce(JsonNode run) {
-        return TestConvoy.items(run.path("steps"))
+        return TestConvoy.streamItems(run.path("steps"))
                 .allMatch(step -> doneAtMostOnce(step, "FORWARD") && doneAtMostOnce(step, "BACK"));
     }
 
     private static boolean doneAtMostOnce(JsonNode step, String direction) {
-        return TestConvoy.items(step.path("attempts"))
+        return TestConvoy.streamItems(step.path("attempts"))
                         .filter(attempt -> attempt.path("direction").asText().equals(direction))
                         .filter(attempt -> attempt.path("result").asText().equals("DONE"))
                         .count()
@@ -200,7 +200,7 @@ class KilledConvoyIT {
     /** Asks the cluster, not Convoy: whether an application may drop a table. */
     private static boolean allowedToDrop() {
         String table = "scratch.asked_" + System.nanoTime();
-        try (CqlSession session = TestCql.open(OrdersDemoCluster.sourceClientRoute())) {
+        try (CqlSession session = TestCql.openSession(OrdersDemoCluster.sourceClientRoute())) {
             session.execute("CREATE TABLE " + table + " (id int PRIMARY KEY)");
             session.execute("DROP TABLE " + table);
             return true;
@@ -211,7 +211,7 @@ class KilledConvoyIT {
     }
 
     private static void execute(String statement) {
-        try (CqlSession session = TestCql.open(LabAccounts.operatorLogin(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER))) {
+        try (CqlSession session = TestCql.openSession(LabAccounts.operatorLogin(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER))) {
             session.execute(statement);
         }
     }

@@ -37,9 +37,9 @@ class KilledConvoyKafkaIT {
 
     @BeforeAll
     static void startClusterConvoyAndClients() throws Exception {
-        TestLab.rest();
-        TestKafka.discard();
-        TestKafka.staticSource();
+        TestLab.stopSource();
+        TestKafka.deleteNodes();
+        TestKafka.startSourceWithStaticQuorum();
         TopicLoader.load(BEFORE, new TopicLoadSpec("load", 2, 6, ByteSize.parse("24MiB")));
         KafkaWitness.createTopic(BEFORE, 3);
         PLACE.deleteServerData();
@@ -52,41 +52,41 @@ class KilledConvoyKafkaIT {
     static void endEverything() {
         witness.close();
         convoy.close();
-        TestKafka.discard();
+        TestKafka.deleteNodes();
     }
 
     @Test
     void aConvoyThatIsKilledWhilePartitionsMoveGoesOnAndNoRecordIsLost() throws IOException {
-        convoy.approve(convoy.plan());
+        convoy.approvePlan(convoy.createPlan());
         convoy.startWave("kafka");
-        String run = convoy.run(1);
+        String run = convoy.awaitRunId(1);
         convoy.awaitStep(
                 run, "move-partitions", step -> step.at("/progress/fraction").asDouble() > 0.1);
         convoy.kill();
-        convoy.startAgain();
+        convoy.restart();
 
         convoy.awaitStep(run, "leave-clients", step -> detail(step).contains("consumer-witness-"));
         witness.cutOver(TestKafka.DESTINATION.bootstrapServers());
         JsonNode left =
                 convoy.awaitStep(run, "leave-clients", step -> !detail(step).contains("since before"));
-        convoy.confirm(run, left);
-        convoy.confirm(run, convoy.awaitStep(run, "point-of-no-return", step -> true));
+        convoy.confirmCurrentStep(run, left);
+        convoy.confirmCurrentStep(run, convoy.awaitStep(run, "point-of-no-return", step -> true));
         JsonNode end = convoy.awaitEnd(run);
 
         assertThat(end.path("state").asText()).isEqualTo("SUCCEEDED");
-        assertThat(TestConvoy.items(end.path("steps"))
+        assertThat(TestConvoy.streamItems(end.path("steps"))
                         .map(step -> step.path("kind").asText()))
                 .contains("upgrade-quorum", "move-controllers");
-        assertThat(convoy.auditIsIntact()).isTrue();
+        assertThat(convoy.isAuditIntact()).isTrue();
         await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(TestConvoy.items(convoy.status().path("nodes"))
+                .untilAsserted(() -> assertThat(TestConvoy.streamItems(convoy.readStatus().path("nodes"))
                                 .map(node -> node.path("lifecycle").asText()))
                         .containsExactlyInAnyOrder("DELETED", "DELETED", "DELETED", "RUNNING", "RUNNING", "RUNNING"));
         KafkaTools tools = KafkaTools.of(KafkaLayout.DEFAULT_VERSION, TestKafka.DESTINATION.bootstrapServers());
         assertThat(tools.findMigrationLeftovers(List.of(4, 5, 6))).isEmpty();
         assertThat(tools.listQuorumVoters()).isEqualTo("4,5,6");
-        WitnessedRecords.areFlawless(witness);
-        PageCheck.all(
+        WitnessedRecords.assertFlawless(witness);
+        PageCheck.checkPages(
                 convoy.client().resolveUrl("/"),
                 Map.of(
                         "real-plan",

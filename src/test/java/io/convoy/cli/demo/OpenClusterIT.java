@@ -72,7 +72,7 @@ class OpenClusterIT {
 
     @Test
     void itMovesWithoutCredentialsAndKeepsItsSettings() {
-        TestLab.rest();
+        TestLab.stopSource();
         place.deleteServerData();
         try (Lab lab = Lab.open(LabHome.standard(), place.labDirectory())) {
             lab.deleteAllNodes();
@@ -105,13 +105,13 @@ class OpenClusterIT {
     private JsonNode move() {
         try (TestConvoy convoy = new TestConvoy(place, CLUSTER, Map.of())) {
             convoy.importInventory(INVENTORY.getBytes(UTF_8));
-            JsonNode plan = convoy.plan();
+            JsonNode plan = convoy.createPlan();
             assertThat(OrdersRig.canBeApproved(plan)).as("%s", plan).isTrue();
-            convoy.approve(plan);
+            convoy.approvePlan(plan);
             convoy.startWave("open");
-            String run = convoy.run(1);
-            convoy.confirm(run, convoy.awaitStep(run, "gate", step -> true));
-            convoy.confirm(run, convoy.awaitStep(run, "point-of-no-return", step -> true));
+            String run = convoy.awaitRunId(1);
+            convoy.confirmCurrentStep(run, convoy.awaitStep(run, "gate", step -> true));
+            convoy.confirmCurrentStep(run, convoy.awaitStep(run, "point-of-no-return", step -> true));
             return convoy.awaitEnd(run);
         }
     }

@@ -31,20 +31,20 @@ import java.util.concurrent.CompletableFuture;
  */
 record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) implements AutoCloseable {
 
-    static OrdersRig start(String directory, ByteSize data) throws IOException {
-        DemoDirectory place = new DemoDirectory(Path.of("target", directory).toAbsolutePath());
-        TestLab.rest();
-        place.deleteServerData();
-        Lab lab = Lab.open(LabHome.standard(), place.labDirectory());
+    static OrdersRig start(String directory, ByteSize dataSize) throws IOException {
+        DemoDirectory demoDirectory = new DemoDirectory(Path.of("target", directory).toAbsolutePath());
+        TestLab.stopSource();
+        demoDirectory.deleteServerData();
+        Lab lab = Lab.open(LabHome.standard(), demoDirectory.labDirectory());
         lab.deleteAllNodes();
         OrdersDemoCluster source = new OrdersDemoCluster(lab);
-        CompletableFuture<TestConvoy> starting = CompletableFuture.supplyAsync(() -> new TestConvoy(
-                place,
+        CompletableFuture<TestConvoy> convoyStartup = CompletableFuture.supplyAsync(() -> new TestConvoy(
+                demoDirectory,
                 OrdersDemoCluster.CLUSTER,
                 Map.of("ORDERS_CQL", OrdersDemoCluster.operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", "only-for-this-test")));
         source.start();
-        source.loadData(data);
-        TestConvoy convoy = starting.join();
+        source.loadData(dataSize);
+        TestConvoy convoy = convoyStartup.join();
         convoy.importInventory(Path.of("inventory", "demo.yaml"));
         return new OrdersRig(lab, convoy, OrdersDemoCluster.startClients(convoy.client()));
     }
@@ -54,13 +54,13 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
      * datacenter has all older rows.
      */
     void assertNewDatacenterHasEveryRow() {
-        BitSet acknowledged = clients.witness().acknowledgedRows();
-        assertThat(acknowledged.cardinality()).isPositive();
+        BitSet acknowledgedRows = clients.witness().acknowledgedRows();
+        assertThat(acknowledgedRows.cardinality()).isPositive();
         // The newest rows may still be on their way to the other datacenter. Reading one node's copy repairs nothing.
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> assertThat(
-                        clients.witness().countMissingByNode(OrdersDemoCluster.targetClientRoute(), acknowledged))
+                        clients.witness().countMissingByNode(OrdersDemoCluster.targetClientRoute(), acknowledgedRows))
                 .containsOnlyKeys(OrdersDemoCluster.newAddresses())
-                .allSatisfy((node, missing) -> assertThat(missing).as(node).isZero()));
+                .allSatisfy((node, missingRows) -> assertThat(missingRows).as(node).isZero()));
         assertThat(readLoadedIds(OrdersDemoCluster.newAddresses(), OrdersDemoCluster.TARGET_DATACENTER))
                 .isNotEmpty()
                 .isEqualTo(readLoadedIds(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER));
@@ -68,7 +68,7 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
 
     private static Set<String> readLoadedIds(List<String> nodes, String datacenter) {
         Set<String> ids = new HashSet<>();
-        try (CqlSession session = TestCql.open(LabAccounts.operatorLogin(nodes, datacenter))) {
+        try (CqlSession session = TestCql.openSession(LabAccounts.operatorLogin(nodes, datacenter))) {
             for (String keyspace : List.of("orders", "archive")) {
                 session.execute(SimpleStatement.newInstance("SELECT id FROM " + keyspace + ".data")
                                 .setPageSize(200)
@@ -83,17 +83,17 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
      * Plans repeatedly until there is no blocker. A client's schema change in progress blocks a plan, but only for a
      * moment.
      */
-    JsonNode unblockedPlan() {
-        return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
+    JsonNode awaitUnblockedPlan() {
+        return await().atMost(Duration.ofMinutes(3)).until(convoy::createPlan, OrdersRig::canBeApproved);
     }
 
     static boolean canBeApproved(JsonNode plan) {
-        return TestConvoy.items(plan.at("/plan/findings"))
+        return TestConvoy.streamItems(plan.at("/plan/findings"))
                 .noneMatch(finding -> finding.path("severity").asText().equals("BLOCKER"));
     }
 
-    void nothingWasLostAndNobodyWasRefused() {
-        nothingWasLostAndNobodyWasRefused(OrdersDemoCluster.newAddresses());
+    void assertNoDataLossOrFailedDrops() {
+        assertNoDataLossOrFailedDrops(OrdersDemoCluster.newAddresses());
     }
 
     /**
@@ -101,7 +101,7 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
      *
      * @param nodes the nodes of the datacenter that the clients use now
      */
-    void nothingWasLostAndNobodyWasRefused(List<String> nodes) {
+    void assertNoDataLossOrFailedDrops(List<String> nodes) {
         WitnessReport report = clients.stopAndVerify(nodes);
         DropReport drops = clients.dropReport();
 
@@ -109,7 +109,7 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
         assertThat(report.lost() + report.unreadable() + report.missedReads()).isZero();
         assertThat(report.missingByNode())
                 .containsOnlyKeys(nodes)
-                .allSatisfy((node, missing) -> assertThat(missing).as(node).isZero());
+                .allSatisfy((node, missingRows) -> assertThat(missingRows).as(node).isZero());
         assertThat(drops.done()).as(drops.describe()).isPositive();
         assertThat(drops.failures()).as(drops.describe()).isZero();
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 /** Scenarios for schema permits and an operator's schema freeze, on the real nodes of an {@link OrdersRig}. */
 final class PermitScenarios {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final String CLUSTER = "/clusters/" + OrdersDemoCluster.CLUSTER;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final String CLUSTER_PATH = "/clusters/" + OrdersDemoCluster.CLUSTER;
     private static final Map<String, String> REQUEST = Map.of("ttl", "20m", "purpose", "a slow job");
 
     private final OrdersRig rig;
@@ -33,18 +33,18 @@ final class PermitScenarios {
 
     /** Acquires a permit, and returns its API path. */
     String takePermit() {
-        JsonNode permit = await().atMost(PATIENCE)
+        JsonNode permit = await().atMost(TIMEOUT)
                 .ignoreException(ApiErrorException.class)
-                .until(() -> convoy.client().post(CLUSTER + "/schema-permits", REQUEST), JsonNode::isObject);
-        return CLUSTER + "/schema-permits/" + permit.path("id").asText();
+                .until(() -> convoy.client().post(CLUSTER_PATH + "/schema-permits", REQUEST), JsonNode::isObject);
+        return CLUSTER_PATH + "/schema-permits/" + permit.path("id").asText();
     }
 
     /** Waits until the status gives this reason, and checks that the permit is not renewed and no other is granted. */
     void assertRefused(String permit, String reason) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        convoy.status().at("/schemaChanges/reason").asText())
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
+                        convoy.readStatus().at("/schemaChanges/reason").asText())
                 .contains(reason));
-        assertThatThrownBy(() -> convoy.client().post(CLUSTER + "/schema-permits", REQUEST))
+        assertThatThrownBy(() -> convoy.client().post(CLUSTER_PATH + "/schema-permits", REQUEST))
                 .hasMessageContaining(reason);
         assertThatThrownBy(() -> convoy.client().put(permit, REQUEST)).hasMessageContaining(reason);
     }
@@ -53,31 +53,31 @@ final class PermitScenarios {
     void freeze() {
         convoy.client()
                 .put(
-                        CLUSTER + "/schema-freeze",
+                        CLUSTER_PATH + "/schema-freeze",
                         Map.of(
                                 "reason",
                                 "disk swap",
                                 "until",
                                 Instant.now().plusSeconds(3600).toString()));
-        await().atMost(PATIENCE).until(() -> convoy.client()
-                .get(CLUSTER + "/schema-freeze")
+        await().atMost(TIMEOUT).until(() -> convoy.client()
+                .get(CLUSTER_PATH + "/schema-freeze")
                 .path("enforcedAt")
                 .isTextual());
     }
 
     void unfreeze() {
-        convoy.client().delete(CLUSTER + "/schema-freeze");
+        convoy.client().delete(CLUSTER_PATH + "/schema-freeze");
     }
 
     void aNodeWhoseStreamsCannotBeReadRefusesPermits(String node) {
         String permit = takePermit();
-        TestJmx.invoke(node, "stopNativeTransport");
+        TestJmx.invokeOperation(node, "stopNativeTransport");
         try {
             assertRefused(permit, "streams cannot be read");
         } finally {
-            TestJmx.invoke(node, "startNativeTransport");
+            TestJmx.invokeOperation(node, "startNativeTransport");
         }
-        await().atMost(PATIENCE).until(convoy::schemaChangesAllowed);
+        await().atMost(TIMEOUT).until(convoy::areSchemaChangesAllowed);
         convoy.client().put(permit, REQUEST);
         convoy.client().delete(permit);
     }
@@ -101,9 +101,9 @@ final class PermitScenarios {
                 LabCluster.DEFAULT_VERSION,
                 settings);
 
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
             rig.lab().provisioner().provide(order);
-            assertThat(convoy.status().at("/schemaChanges/reason").asText())
+            assertThat(convoy.readStatus().at("/schemaChanges/reason").asText())
                     .startsWith("1 of 4 nodes")
                     .contains(address + " (JOINING");
         });

@@ -47,7 +47,7 @@ class RefillBench {
     @Test
     void whileOneReplicaIsReplacedAndTheOtherIsLost() throws Exception {
         measure(2, replicas -> {
-            replicas.get(0).replace();
+            replicas.get(0).restartGracefully();
             replicas.get(1).kill();
         });
     }
@@ -59,18 +59,18 @@ class RefillBench {
             for (int number = 0; number < instances; number++) {
                 started.add(new TestInstance(PLACE.resolve("refill-" + number), postgres.environment()));
             }
-            ConvoyClient convoy = started.get(0).client();
-            convoy.postBytes(
+            ConvoyClient client = started.get(0).client();
+            client.postBytes(
                     "/inventory/imports?format=yaml&dryRun=false", inventory().getBytes(StandardCharsets.UTF_8));
-            SimulatedDemoClusters clusters = SimulatedDemoClusters.planAndApprove(convoy);
-            convoy.put(
+            SimulatedDemoClusters clusters = SimulatedDemoClusters.planAndApprove(client);
+            client.put(
                     "/program",
                     Map.of(
                             "limits",
                             Map.of("clusters", AT_ONCE),
                             "waves",
                             List.of(Map.of("name", "all", "clusters", clusters.names()))));
-            convoy.post("/waves/all/start", Map.of());
+            client.post("/waves/all/start", Map.of());
             await().atMost(Duration.ofMinutes(5))
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> !millis(postgres).isEmpty());

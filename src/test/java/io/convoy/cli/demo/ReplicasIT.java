@@ -10,8 +10,8 @@ import io.convoy.cli.client.KillCell;
 import io.convoy.cli.client.KillKind;
 import io.convoy.cli.client.KillPoint;
 import io.convoy.cli.client.KillRuns;
-import io.convoy.cli.client.KillWorld;
-import io.convoy.cli.client.Talkers;
+import io.convoy.cli.client.FakeExternalSystems;
+import io.convoy.cli.client.WebhookOnlyRuns;
 import io.convoy.cli.server.TestPostgres;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,30 +43,30 @@ class ReplicasIT {
     void noStepIsRepeatedAndNoRequestFailsThatIsTriedOnceMore() throws Exception {
         new DemoDirectory(PLACE).deleteServerData();
         try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
-                KillWorld world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
+                FakeExternalSystems world = new FakeExternalSystems(Files.createTempDirectory(PLACE, "world"));
                 TestInstance one = replica("one", postgres, world);
                 TestInstance other = replica("other", postgres, world);
                 KillRuns runs = new KillRuns(postgres)) {
             BenchPollers.prepare(one.client());
             List<ConvoyClient> service = List.of(one.client(), other.client());
-            List<RunId> started = runs.startTalkers(one.client(), RUNS, STEPS, Duration.ZERO);
+            List<RunId> started = runs.startWebhookRuns(one.client(), RUNS, STEPS, Duration.ZERO);
             await().atMost(LONGEST).until(() -> world.deliveries().size() > RUNS);
 
-            askWhile(service, CompletableFuture.runAsync(one::replace));
-            assertThat(runs.states(started)).as("when the replica is lost").contains("RUNNING");
+            askWhile(service, CompletableFuture.runAsync(one::restartGracefully));
+            assertThat(runs.readStates(started)).as("when the replica is lost").contains("RUNNING");
             askWhile(service, CompletableFuture.runAsync(() -> {
                 other.kill();
-                other.startAgain();
+                other.restart();
             }));
 
-            await().atMost(LONGEST).pollInterval(Duration.ofSeconds(1)).until(() -> runs.states(started).stream()
+            await().atMost(LONGEST).pollInterval(Duration.ofSeconds(1)).until(() -> runs.readStates(started).stream()
                     .allMatch("SUCCEEDED"::equals));
             assertThat(world.deliveries()).hasSize(RUNS * STEPS);
             for (RunId run : started) {
-                assertThat(runs.attempts(run))
+                assertThat(runs.readAttempts(run))
                         .filteredOn(attempt -> attempt.endsWith(" DONE"))
                         .hasSize(STEPS);
-                assertThat(runs.audited(run)).doesNotHaveDuplicates().hasSize(STEPS);
+                assertThat(runs.readAuditedSteps(run)).doesNotHaveDuplicates().hasSize(STEPS);
             }
         }
     }
@@ -77,45 +77,45 @@ class ReplicasIT {
     void aNewInstanceWaitsForAnOlderOneAndThenContinuesItsRuns() throws Exception {
         new DemoDirectory(PLACE).deleteServerData();
         try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
-                KillWorld world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
+                FakeExternalSystems world = new FakeExternalSystems(Files.createTempDirectory(PLACE, "world"));
                 TestInstance older = replica("older", postgres, world);
                 KillRuns runs = new KillRuns(postgres)) {
             KillCell cell = new KillCell(RunId.random(), KillKind.WEBHOOK, KillPoint.AFTER_EFFECT);
-            String webhook = cell.webhookId(KillCell.STEP);
-            world.hold(cell);
-            runs.start(older.client(), List.of(cell));
+            String webhook = cell.webhookId(KillCell.FIRST_STEP);
+            world.holdResponse(cell);
+            runs.startRuns(older.client(), List.of(cell));
             runs.deleteTriggers();
-            await().atMost(LONGEST).until(() -> world.hasHappened(cell));
+            await().atMost(LONGEST).until(() -> world.hasEffectHappened(cell));
 
             Path directory = Files.createTempDirectory(PLACE, "newer");
             try (TestInstance newer = new TestInstance(directory, environment(postgres, world))) {
-                await().atMost(LONGEST).until(() -> newer.log().contains("older release drives the runs"));
+                await().atMost(LONGEST).until(() -> newer.readLog().contains("older release drives the runs"));
                 // These runs have triggers, and the older instance needs some seconds to find them.
-                Talkers talkers = Talkers.start(3, newer.client(), runs, world);
-                await().atMost(LONGEST).until(() -> talkers.haveEnded(runs));
-                talkers.eachStepHappenedOnce(runs);
-                assertThat(newer.log()).doesNotContain(" done: ");
+                WebhookOnlyRuns talkers = WebhookOnlyRuns.start(3, newer.client(), runs, world);
+                await().atMost(LONGEST).until(() -> talkers.haveSucceeded(runs));
+                talkers.assertEachStepHappenedOnce(runs);
+                assertThat(newer.readLog()).doesNotContain(" done: ");
                 assertThat(world.deliveries()).containsEntry(webhook, 1);
 
                 older.kill();
                 await().atMost(LONGEST).until(() -> world.deliveries().getOrDefault(webhook, 0) == 2);
-                world.letGo(cell);
+                world.releaseResponse(cell);
                 await().atMost(LONGEST)
-                        .until(() -> runs.states(List.of(cell.run())).contains("SUCCEEDED"));
-                assertThat(runs.attempts(cell.run())).containsExactly("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
-                assertThat(newer.log()).doesNotContain("phantom");
+                        .until(() -> runs.readStates(List.of(cell.run())).contains("SUCCEEDED"));
+                assertThat(runs.readAttempts(cell.run())).containsExactly("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
+                assertThat(newer.readLog()).doesNotContain("phantom");
             }
         }
     }
 
-    private static Map<String, String> environment(TestPostgres postgres, KillWorld world) {
+    private static Map<String, String> environment(TestPostgres postgres, FakeExternalSystems world) {
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.putAll(world.environment());
         environment.put("CONVOY_HOOKS_WEBHOOK_TIMEOUT", "5m");
         return environment;
     }
 
-    private static TestInstance replica(String name, TestPostgres postgres, KillWorld world) {
+    private static TestInstance replica(String name, TestPostgres postgres, FakeExternalSystems world) {
         return new TestInstance(
                 Path.of(System.getProperty("convoy.older.jar", DemoServer.findApplicationJar().toString())),
                 PLACE.resolve(name),

@@ -135,7 +135,7 @@ class SchedulerBench {
     /** Has runs polled as often as possible, so that the JIT compiler does in seconds what takes a server many minutes. */
     private void saturate(TestInstance convoy, KillRuns runs) throws Exception {
         retryAfterSeconds = 1;
-        runs.startTalkers(convoy.client(), WARM_UP_RUNS, 1, Duration.ofSeconds(1));
+        runs.startWebhookRuns(convoy.client(), WARM_UP_RUNS, 1, Duration.ofSeconds(1));
         Thread.sleep(WARM_UP.toMillis());
     }
 
@@ -147,7 +147,7 @@ class SchedulerBench {
     /** Returns after one period, in which each new run has its first poll. */
     private void addRuns(TestInstance convoy, KillRuns runs, int count) throws Exception {
         retryAfterSeconds = PERIOD.toSeconds();
-        runs.startTalkers(convoy.client(), count, 1, PERIOD);
+        runs.startWebhookRuns(convoy.client(), count, 1, PERIOD);
         Thread.sleep(PERIOD.toMillis());
     }
 

@@ -29,54 +29,54 @@ class SharedZooKeeperIT {
 
     @BeforeAll
     static void startClustersConvoyAndClients() {
-        TestLab.rest();
-        TestKafka.discard();
-        ClicksAndViews.discard();
+        TestLab.stopSource();
+        TestKafka.deleteNodes();
+        ClicksAndViews.deleteNodes();
         clusters = ClicksAndViews.start();
-        KafkaWitness.createTopic(ClicksAndViews.before(), 1);
+        KafkaWitness.createTopic(ClicksAndViews.oldBootstrapServers(), 1);
         PLACE.deleteServerData();
         convoy = new TestConvoy(PLACE, ClicksAndViews.CLICKS, Map.of());
         convoy.importInventory(ClicksAndViews.inventory());
-        witness = KafkaWitness.start(ClicksAndViews.before(), 50);
+        witness = KafkaWitness.start(ClicksAndViews.oldBootstrapServers(), 50);
     }
 
     @AfterAll
     static void endEverything() {
         witness.close();
         convoy.close();
-        ClicksAndViews.discard();
+        ClicksAndViews.deleteNodes();
     }
 
     @Test
     void aConvoyThatIsKilledBetweenForkAndCleanProvesTheSeparationAnewAndCleansTheCopy() {
-        convoy.approve(convoy.plan());
+        convoy.approvePlan(convoy.createPlan());
         convoy.startWave("zookeeper");
-        String run = convoy.run(1);
+        String run = convoy.awaitRunId(1);
         JsonNode asked =
                 convoy.awaitStep(run, "leave-clients", step -> detail(step).contains("consumer-witness-"));
-        witness.cutOver(ClicksAndViews.after());
-        convoy.confirm(run, asked);
+        witness.cutOver(ClicksAndViews.newBootstrapServers());
+        convoy.confirmCurrentStep(run, asked);
         JsonNode given = convoy.awaitStep(run, "point-of-no-return", step -> true);
         clusters.stopOldBroker();
-        convoy.confirm(run, given);
+        convoy.confirmCurrentStep(run, given);
         convoy.awaitStep(run, "clean-metadata", step -> true);
         convoy.kill();
-        convoy.startAgain();
+        convoy.restart();
         JsonNode end = convoy.awaitEnd(run);
 
         assertThat(end.path("state").asText()).isEqualTo("SUCCEEDED");
         assertThat(evidence(end, "fork-metadata")).anyMatch(line -> line.contains("a separate ensemble"));
         assertThat(evidence(end, "clean-metadata")).anyMatch(line -> line.contains("The two ensembles are separate"));
-        assertThat(convoy.auditIsIntact()).isTrue();
-        clusters.useBoth();
+        assertThat(convoy.isAuditIntact()).isTrue();
+        clusters.createTopicInBothClusters();
         KafkaWitnessReport report = witness.stopAndReport();
         assertThat(report.flawless()).as(report.describe()).isTrue();
     }
 
     private static List<String> evidence(JsonNode run, String kind) {
-        return TestConvoy.items(run.path("steps"))
+        return TestConvoy.streamItems(run.path("steps"))
                 .filter(step -> step.path("kind").asText().equals(kind))
-                .flatMap(step -> TestConvoy.items(step.path("evidence")))
+                .flatMap(step -> TestConvoy.streamItems(step.path("evidence")))
                 .map(JsonNode::asText)
                 .toList();
     }

@@ -30,35 +30,35 @@ import java.util.stream.Collectors;
  * Runs the K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, with its clients
  * and a Convoy server.
  */
-record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload users) implements AutoCloseable {
+record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload workload) implements AutoCloseable {
 
-    static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
-    static final Duration LONGEST = Duration.ofMinutes(15);
+    static final DemoDirectory DEMO_DIRECTORY = new DemoDirectory(TestLab.DIRECTORY);
+    static final Duration RUN_TIMEOUT = Duration.ofMinutes(15);
 
     /** Starts the rig. If the API server is not installed, it fails with instructions for installing it. */
     static ShopRig start(List<String> datacenters, String inventory) throws IOException {
-        TestLab.rest();
-        TestKafka.discard();
-        PLACE.deleteServerData();
-        K8ssandraDemoCluster shop = new K8ssandraDemoCluster(TestLab.lab(), PLACE, datacenters);
-        CompletableFuture<TestConvoy> starting =
-                CompletableFuture.supplyAsync(() -> new TestConvoy(PLACE, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
+        TestLab.stopSource();
+        TestKafka.deleteNodes();
+        DEMO_DIRECTORY.deleteServerData();
+        K8ssandraDemoCluster shop = new K8ssandraDemoCluster(TestLab.lab(), DEMO_DIRECTORY, datacenters);
+        CompletableFuture<TestConvoy> convoyStartup =
+                CompletableFuture.supplyAsync(() -> new TestConvoy(DEMO_DIRECTORY, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
         shop.start();
         shop.loadData(ByteSize.parse("8MiB"));
         addReaper(shop, datacenters);
-        TestConvoy convoy = starting.join();
+        TestConvoy convoy = convoyStartup.join();
         convoy.importInventory(shop.completeInventory(inventory).getBytes(StandardCharsets.UTF_8));
         return new ShopRig(shop, convoy, shop.startWorkload(convoy.client()));
     }
 
     /** Adds Reaper, whose keyspace is one more for which the Kubernetes operators manage the replication. */
     private static void addReaper(K8ssandraDemoCluster shop, List<String> datacenters) {
-        Map<String, Integer> everywhere = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
-        KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", everywhere);
+        Map<String, Integer> replicationFactors = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
+        KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", replicationFactors);
         DataLoader.load(shop.operatorRoute(), new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
-        ObjectNode change = JsonNodeFactory.instance.objectNode();
-        change.withObject("/spec/reaper");
-        shop.kubernetes().oldApi().mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath("shop", "shop"), change);
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/spec/reaper");
+        shop.kubernetes().oldApi().mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath("shop", "shop"), patch);
     }
 
     static String inventory() throws IOException {
@@ -69,54 +69,54 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload users)
      * Plans repeatedly until there is no blocker. A client's schema change in progress blocks a plan, but only for a
      * moment.
      */
-    JsonNode unblockedPlan() {
-        return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
+    JsonNode awaitUnblockedPlan() {
+        return await().atMost(Duration.ofMinutes(3)).until(convoy::createPlan, OrdersRig::canBeApproved);
     }
 
     /** Approves the plan, starts a wave, and returns the id of the new run. */
-    String begin(JsonNode plan) {
-        int number = convoy.client()
+    String startRun(JsonNode plan) {
+        int runNumber = convoy.client()
                         .get("/runs?cluster=" + K8ssandraDemoCluster.CLUSTER)
                         .path("items")
                         .size()
                 + 1;
-        convoy.approve(plan);
-        convoy.startWave("attempt-" + number);
-        return convoy.run(number);
+        convoy.approvePlan(plan);
+        convoy.startWave("attempt-" + runNumber);
+        return convoy.awaitRunId(runNumber);
     }
 
     /**
      * Acts as the operator of the latest run, rolls it back at the point of no return, and asserts that the source is
      * as it was planned.
      */
-    void endsAsItBegan(JsonNode plan) {
-        follow(true, "ROLLED_BACK");
-        assertThat(oldOperators()).containsOnly(1);
+    void rollBackAndAssertRestored(JsonNode plan) {
+        driveRunToEnd(true, "ROLLED_BACK");
+        assertThat(readOldOperatorReplicas()).containsOnly(1);
         assertThat(shop.kubernetes().listNewSideResources()).isEmpty();
         // The old Kubernetes operators restore the replication of Cassandra's system keyspaces.
-        await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.findChangedFacts(plan, convoy.plan()), List::isEmpty);
+        await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.findChangedFacts(plan, convoy.createPlan()), List::isEmpty);
     }
 
-    void endsOnTheNewSide() {
-        follow(false, "SUCCEEDED");
+    void finishAndAssertMigrated() {
+        driveRunToEnd(false, "SUCCEEDED");
         assertThat(shop.verifyIndependently(false)).isEmpty();
-        assertThat(oldOperators()).containsOnly(1);
-        assertThat(users.verifyAndReport(false).fault()).isEmpty();
-        assertThat(convoy.auditIsIntact()).isTrue();
+        assertThat(readOldOperatorReplicas()).containsOnly(1);
+        assertThat(workload.verifyAndReport(false).fault()).isEmpty();
+        assertThat(convoy.isAuditIntact()).isTrue();
     }
 
-    private void follow(boolean rollBack, String state) {
-        DemoRunDriver run = new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), users, rollBack);
-        RunDetail end = await().atMost(LONGEST)
+    private void driveRunToEnd(boolean rollBack, String expectedState) {
+        DemoRunDriver runDriver = new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), workload, rollBack);
+        RunDetail finishedRun = await().atMost(RUN_TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> run.poll(false), seen -> seen.filter(RunView::isStopped)
+                .until(() -> runDriver.poll(false), runJson -> runJson.filter(RunView::isStopped)
                         .isPresent())
                 .orElseThrow();
-        assertThat(end.summary().state()).as(end.summary().reason()).isEqualTo(state);
+        assertThat(finishedRun.summary().state()).as(finishedRun.summary().reason()).isEqualTo(expectedState);
     }
 
     /** Returns the replica count of each operator deployment in the old Kubernetes cluster. */
-    List<Integer> oldOperators() {
+    List<Integer> readOldOperatorReplicas() {
         return shop.kubernetes().oldApi().list(LabResourceKind.DEPLOYMENT.collectionPath()).stream()
                 .map(operator -> operator.at("/spec/replicas").asInt())
                 .toList();
@@ -124,7 +124,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload users)
 
     @Override
     public void close() {
-        users.close();
+        workload.close();
         convoy.close();
         shop.close();
         TestLab.lab().directory().nodes().stream()

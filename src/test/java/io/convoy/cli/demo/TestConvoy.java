@@ -29,19 +29,19 @@ import java.util.stream.StreamSupport;
  */
 final class TestConvoy implements AutoCloseable {
 
-    private static final Duration LONGEST_STEP = Duration.ofMinutes(10);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(10);
 
-    private final DemoDirectory place;
+    private final DemoDirectory demoDirectory;
     private final Map<String, String> secrets;
-    private final ClusterName moving;
+    private final ClusterName clusterName;
     private final int port = DemoDirectory.findFreePort();
     private DemoServer server;
 
-    TestConvoy(DemoDirectory place, ClusterName moving, Map<String, String> secrets) {
-        this.place = place;
-        this.moving = moving;
+    TestConvoy(DemoDirectory demoDirectory, ClusterName clusterName, Map<String, String> secrets) {
+        this.demoDirectory = demoDirectory;
+        this.clusterName = clusterName;
         this.secrets = secrets;
-        this.server = DemoServer.start(place, port, secrets);
+        this.server = DemoServer.start(demoDirectory, port, secrets);
     }
 
     ConvoyClient client() {
@@ -56,8 +56,8 @@ final class TestConvoy implements AutoCloseable {
         server.close();
     }
 
-    void startAgain() {
-        server = DemoServer.start(place, port, secrets);
+    void restart() {
+        server = DemoServer.start(demoDirectory, port, secrets);
     }
 
     void importInventory(Path file) throws IOException {
@@ -68,14 +68,14 @@ final class TestConvoy implements AutoCloseable {
         client().postBytes("/inventory/imports?format=yaml&dryRun=false", yaml);
     }
 
-    JsonNode plan() {
-        client().post(cluster("/plans"), Map.of());
-        return client().get(cluster("/plans/latest"));
+    JsonNode createPlan() {
+        client().post(clusterPath("/plans"), Map.of());
+        return client().get(clusterPath("/plans/latest"));
     }
 
-    void approve(JsonNode plan) {
+    void approvePlan(JsonNode plan) {
         client().put(
-                        cluster("/plans/latest/approval"),
+                        clusterPath("/plans/latest/approval"),
                         Map.of("digest", plan.path("digest").asText(), "comment", "reviewed"));
     }
 
@@ -84,28 +84,28 @@ final class TestConvoy implements AutoCloseable {
                         "/program",
                         Map.of(
                                 "limits", Map.of("clusters", 1),
-                                "waves", List.of(Map.of("name", name, "clusters", List.of(moving)))));
+                                "waves", List.of(Map.of("name", name, "clusters", List.of(clusterName)))));
         client().post("/waves/" + name + "/start", Map.of());
     }
 
-    String explanation() {
-        return client().get(cluster("/explain")).path("reason").asText();
+    String readExplanation() {
+        return client().get(clusterPath("/explain")).path("reason").asText();
     }
 
     /** Waits until the cluster has the given number of runs, and returns the id of the latest. */
-    String run(int number) {
-        return await().atMost(LONGEST_STEP)
-                .until(() -> client().get("/runs?cluster=" + moving).path("items"), all -> all.size() >= number)
+    String awaitRunId(int number) {
+        return await().atMost(STEP_TIMEOUT)
+                .until(() -> client().get("/runs?cluster=" + clusterName).path("items"), runs -> runs.size() >= number)
                 .get(0)
                 .path("id")
                 .asText();
     }
 
     /** Waits until the current step is of the given kind and meets the condition, and returns the run. */
-    JsonNode awaitStep(String run, String kind, Predicate<JsonNode> wish) {
-        return awaitRun(run, seen -> findCurrentStep(seen)
-                .filter(step -> isOf(kind, step))
-                .filter(wish)
+    JsonNode awaitStep(String runId, String kind, Predicate<JsonNode> condition) {
+        return awaitRun(runId, runJson -> findCurrentStep(runJson)
+                .filter(step -> isStepOfKind(kind, step))
+                .filter(condition)
                 .isPresent());
     }
 
@@ -113,40 +113,40 @@ final class TestConvoy implements AutoCloseable {
      * Waits until a step of the given kind or name has begun. A short step may already have ended when it is first
      * seen.
      */
-    void awaitBegun(String run, String kind) {
-        awaitRun(run, seen -> items(seen.path("steps"))
-                .anyMatch(step -> (isOf(kind, step) || step.path("id").asText().endsWith("-" + kind))
+    void awaitBegun(String runId, String kind) {
+        awaitRun(runId, runJson -> streamItems(runJson.path("steps"))
+                .anyMatch(step -> (isStepOfKind(kind, step) || step.path("id").asText().endsWith("-" + kind))
                         && !step.path("status").asText().equals("PENDING")));
     }
 
     /** Waits until an attempt at a step of the given kind has failed. */
-    void awaitFailure(String run, String kind) {
-        awaitRun(run, seen -> items(seen.path("steps"))
-                .filter(step -> isOf(kind, step))
-                .flatMap(step -> items(step.path("attempts")))
+    void awaitFailure(String runId, String kind) {
+        awaitRun(runId, runJson -> streamItems(runJson.path("steps"))
+                .filter(step -> isStepOfKind(kind, step))
+                .flatMap(step -> streamItems(step.path("attempts")))
                 .anyMatch(attempt -> attempt.path("result").asText().equals("FAILED")));
     }
 
-    void killAt(String run, String kind) {
-        awaitBegun(run, kind);
+    void killAndRestartAt(String runId, String kind) {
+        awaitBegun(runId, kind);
         kill();
-        startAgain();
+        restart();
     }
 
     /**
      * Switches the clients to the new datacenter at the cutover gate, and then confirms that gate and the point of no
      * return.
      */
-    void cutOver(String run, DemoWorkload clients) {
-        JsonNode asked = awaitStep(run, "gate", step -> true);
+    void cutOver(String runId, DemoWorkload clients) {
+        JsonNode runAtGate = awaitStep(runId, "gate", step -> true);
         clients.cutOver();
-        confirm(run, asked);
-        confirm(run, awaitStep(run, "point-of-no-return", step -> true));
+        confirmCurrentStep(runId, runAtGate);
+        confirmCurrentStep(runId, awaitStep(runId, "point-of-no-return", step -> true));
     }
 
     /** Waits until the run has stopped, and returns it. */
-    JsonNode awaitEnd(String run) {
-        return awaitRun(run, TestConvoy::isStopped);
+    JsonNode awaitEnd(String runId) {
+        return awaitRun(runId, TestConvoy::isStopped);
     }
 
     /**
@@ -156,92 +156,92 @@ final class TestConvoy implements AutoCloseable {
      * @param operatorActions what to do when a step begins, keyed by the step's id without its number
      * @return the phases in which Convoy was killed
      */
-    Set<String> finishKilledInEachPhase(String run, Map<String, Runnable> people) {
-        Set<String> killed = new LinkedHashSet<>();
-        JsonNode at = awaitStepAfter(run, "");
-        while (!isStopped(at)) {
-            JsonNode step = findCurrentStep(at).orElseThrow();
+    Set<String> finishKilledInEachPhase(String runId, Map<String, Runnable> operatorActions) {
+        Set<String> killedPhases = new LinkedHashSet<>();
+        JsonNode runJson = awaitStepAfter(runId, "");
+        while (!isStopped(runJson)) {
+            JsonNode step = findCurrentStep(runJson).orElseThrow();
             String id = step.path("id").asText();
-            if (killed.add(step.path("phase").asText())) {
+            if (killedPhases.add(step.path("phase").asText())) {
                 kill();
-                startAgain();
+                restart();
             }
-            people.getOrDefault(id.substring(id.indexOf('-') + 1), () -> {}).run();
+            operatorActions.getOrDefault(id.substring(id.indexOf('-') + 1), () -> {}).run();
             if (Set.of("gate", "leave-clients", "point-of-no-return")
                     .contains(step.path("kind").asText())) {
-                confirm(run, at);
+                confirmCurrentStep(runId, runJson);
             }
-            at = awaitStepAfter(run, id);
+            runJson = awaitStepAfter(runId, id);
         }
-        assertThat(at.path("state").asText()).isEqualTo("SUCCEEDED");
-        return killed;
+        assertThat(runJson.path("state").asText()).isEqualTo("SUCCEEDED");
+        return killedPhases;
     }
 
-    private JsonNode awaitStepAfter(String run, String id) {
+    private JsonNode awaitStepAfter(String runId, String id) {
         return awaitRun(
-                run,
-                seen -> isStopped(seen)
-                        || findCurrentStep(seen)
+                runId,
+                runJson -> isStopped(runJson)
+                        || findCurrentStep(runJson)
                                 .filter(step -> !step.path("id").asText().equals(id))
                                 .isPresent());
     }
 
-    private JsonNode awaitRun(String run, Predicate<JsonNode> wish) {
-        return await().atMost(LONGEST_STEP)
+    private JsonNode awaitRun(String runId, Predicate<JsonNode> condition) {
+        return await().atMost(STEP_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(400))
-                .until(() -> needingNobody(client().get("/runs/" + run)), wish);
+                .until(() -> failIfNeedsAttention(client().get("/runs/" + runId)), condition);
     }
 
     /**
      * Fails the test at once with the run's reason if the run needs attention, because it would never continue by
      * itself.
      */
-    private static JsonNode needingNobody(JsonNode run) {
-        if (run.path("state").asText().equals("NEEDS_ATTENTION")) {
-            String step = findCurrentStep(run).map(JsonNode::toPrettyString).orElse("");
+    private static JsonNode failIfNeedsAttention(JsonNode runJson) {
+        if (runJson.path("state").asText().equals("NEEDS_ATTENTION")) {
+            String step = findCurrentStep(runJson).map(JsonNode::toPrettyString).orElse("");
             throw new AssertionError(
-                    "The run needs attention: " + run.path("reason").asText() + System.lineSeparator() + step);
+                    "The run needs attention: " + runJson.path("reason").asText() + System.lineSeparator() + step);
         }
-        return run;
+        return runJson;
     }
 
-    void confirm(String run, JsonNode at) {
-        String step = findCurrentStep(at).orElseThrow().path("id").asText();
-        client().post("/runs/" + run + "/steps/" + step + "/confirmation", Map.of("comment", "yes"));
+    void confirmCurrentStep(String runId, JsonNode runJson) {
+        String step = findCurrentStep(runJson).orElseThrow().path("id").asText();
+        client().post("/runs/" + runId + "/steps/" + step + "/confirmation", Map.of("comment", "yes"));
     }
 
-    void rollBack(String run) {
-        client().post("/runs/" + run + "/rollback", Map.of());
+    void rollBack(String runId) {
+        client().post("/runs/" + runId + "/rollback", Map.of());
     }
 
-    JsonNode status() {
-        return client().get(cluster("/status"));
+    JsonNode readStatus() {
+        return client().get(clusterPath("/status"));
     }
 
-    boolean schemaChangesAllowed() {
-        return status().at("/schemaChanges/allowed").asBoolean();
+    boolean areSchemaChangesAllowed() {
+        return readStatus().at("/schemaChanges/allowed").asBoolean();
     }
 
-    boolean auditIsIntact() {
-        AuditVerificationBody verdict = client().get("/audit/verification", AuditVerificationBody.class);
-        assertThat(AuditVerificationFormatter.formatLines(verdict))
+    boolean isAuditIntact() {
+        AuditVerificationBody verification = client().get("/audit/verification", AuditVerificationBody.class);
+        assertThat(AuditVerificationFormatter.formatLines(verification))
                 .filteredOn(line -> line.startsWith("  "))
                 .isEmpty();
-        return AuditVerificationFormatter.isSuccessful(verdict);
+        return AuditVerificationFormatter.isSuccessful(verification);
     }
 
-    static Stream<JsonNode> items(JsonNode array) {
+    static Stream<JsonNode> streamItems(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    private static boolean isOf(String kind, JsonNode step) {
-        boolean back = step.path("status").asText().equals("UNDOING");
-        return step.path(back ? "undo" : "kind").asText().equals(kind);
+    private static boolean isStepOfKind(String kind, JsonNode step) {
+        boolean isUndoing = step.path("status").asText().equals("UNDOING");
+        return step.path(isUndoing ? "undo" : "kind").asText().equals(kind);
     }
 
-    private String cluster(String rest) {
-        return "/clusters/" + moving + rest;
+    private String clusterPath(String suffix) {
+        return "/clusters/" + clusterName + suffix;
     }
 
     @Override
@@ -249,13 +249,13 @@ final class TestConvoy implements AutoCloseable {
         server.close();
     }
 
-    static boolean isStopped(JsonNode run) {
-        return RunView.isStopped(Answers.read(run, RunDetail.class));
+    static boolean isStopped(JsonNode runId) {
+        return RunView.isStopped(Answers.read(runId, RunDetail.class));
     }
 
-    private static Optional<JsonNode> findCurrentStep(JsonNode run) {
-        RunDetail detail = Answers.read(run, RunDetail.class);
+    private static Optional<JsonNode> findCurrentStep(JsonNode runId) {
+        RunDetail detail = Answers.read(runId, RunDetail.class);
         return RunView.findCurrentStep(detail)
-                .map(step -> run.path("steps").get(detail.steps().indexOf(step)));
+                .map(step -> runId.path("steps").get(detail.steps().indexOf(step)));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 /** One of several Convoy instances that share a PostgreSQL, as a process that tests can kill, suspend and resume. */
 public final class TestInstance implements AutoCloseable {
 
-    private final DemoDirectory place;
+    private final DemoDirectory demoDirectory;
     private final Map<String, String> environment;
     private final int port = DemoDirectory.findFreePort();
     private DemoServer server;
@@ -21,9 +21,9 @@ public final class TestInstance implements AutoCloseable {
 
     /** Starts an instance from the jar of another build. A restart uses the current build. */
     public TestInstance(Path jar, Path directory, Map<String, String> environment) {
-        this.place = new DemoDirectory(directory);
+        this.demoDirectory = new DemoDirectory(directory);
         this.environment = environment;
-        this.server = DemoServer.start(jar, place, port, environment);
+        this.server = DemoServer.start(jar, demoDirectory, port, environment);
     }
 
     public ConvoyClient client() {
@@ -35,7 +35,7 @@ public final class TestInstance implements AutoCloseable {
     }
 
     /** Returns the beginning of its Quartz instance id, which starts with pid@host. */
-    public String name() {
+    public String namePrefix() {
         return server.pid() + "@";
     }
 
@@ -50,33 +50,33 @@ public final class TestInstance implements AutoCloseable {
         server.close();
     }
 
-    public void startAgain() {
-        server = DemoServer.start(place, port, environment);
+    public void restart() {
+        server = DemoServer.start(demoDirectory, port, environment);
     }
 
     /** Stops the instance cleanly and starts a new process, as a rolling update does. */
-    void replace() {
+    void restartGracefully() {
         server.close();
-        startAgain();
+        restart();
     }
 
-    void stop() {
-        signal("STOP");
+    void suspend() {
+        sendSignal("STOP");
     }
 
-    void wake() {
-        signal("CONT");
+    void resume() {
+        sendSignal("CONT");
     }
 
-    public String log() {
+    public String readLog() {
         try {
-            return Files.readString(place.serverLog());
+            return Files.readString(demoDirectory.serverLog());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void signal(String signal) {
+    private void sendSignal(String signal) {
         try {
             new ProcessBuilder("kill", "-" + signal, Long.toString(server.pid()))
                     .inheritIO()
@@ -91,7 +91,7 @@ public final class TestInstance implements AutoCloseable {
 
     @Override
     public void close() {
-        wake();
+        resume();
         server.close();
     }
 }

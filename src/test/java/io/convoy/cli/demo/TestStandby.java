@@ -37,30 +37,30 @@ public final class TestStandby implements AutoCloseable {
             """;
 
     private final int port = DemoDirectory.findFreePort();
-    private final TestPostgres origin;
-    private final PostgresControl primary;
+    private final TestPostgres primaryServer;
+    private final PostgresControl primaryControl;
     private final PostgresControl control;
 
     public TestStandby(TestPostgres primary, Path directory) throws IOException, SQLException {
-        this.origin = primary;
-        this.primary = primary.control();
-        this.control = this.primary.of(directory);
-        int primaryPort = this.primary.port();
-        this.primary.pgCtl("-m", "fast", "stop");
+        this.primaryServer = primary;
+        this.primaryControl = primary.control();
+        this.control = this.primaryControl.withDataDirectory(directory);
+        int primaryPort = this.primaryControl.port();
+        this.primaryControl.runPgCtl("-m", "fast", "stop");
         Files.writeString(
-                this.primary.data().resolve("pg_hba.conf"),
+                this.primaryControl.dataDirectory().resolve("pg_hba.conf"),
                 "host replication postgres 127.0.0.1/32 scram-sha-256\n",
                 StandardOpenOption.APPEND);
         // PostgreSQL requires that only their owner can access its files, and cp -a preserves their modes.
-        TestCommand.run(List.of("cp", "-a", this.primary.data().toString(), directory.toString()));
+        TestCommand.run(List.of("cp", "-a", this.primaryControl.dataDirectory().toString(), directory.toString()));
         Files.createFile(directory.resolve("standby.signal"));
         Files.writeString(
                 directory.resolve("postgresql.auto.conf"),
                 CONFIGURATION.formatted(
                         port, primaryPort, primary.administrator().password()),
                 StandardOpenOption.APPEND);
-        primary.startAgain();
-        control.pgCtl("start");
+        primary.restart();
+        control.runPgCtl("start");
         makeSynchronous(primary);
     }
 
@@ -84,23 +84,23 @@ public final class TestStandby implements AutoCloseable {
     }
 
     /** Returns the environment variables with which Convoy connects to whichever server is the primary. */
-    public Map<String, String> environmentOfBoth() throws IOException {
-        return origin.environment("jdbc:postgresql://127.0.0.1:" + primary.port() + ",127.0.0.1:" + port
+    public Map<String, String> failoverEnvironment() throws IOException {
+        return primaryServer.environment("jdbc:postgresql://127.0.0.1:" + primaryControl.port() + ",127.0.0.1:" + port
                 + "/postgres?targetServerType=primary");
     }
 
     /** Promotes the standby to primary. */
     public void promote() throws IOException {
-        control.pgCtl("promote");
+        control.runPgCtl("promote");
     }
 
     /** Restarts the server, whether it is running or has crashed. */
     public void restart() throws IOException {
-        control.pgCtl("-m", "immediate", "restart");
+        control.runPgCtl("-m", "immediate", "restart");
     }
 
     public Connection connect() throws SQLException {
-        PostgresLogin administrator = origin.administrator();
+        PostgresLogin administrator = primaryServer.administrator();
         return DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + port + "/postgres", administrator.user(), administrator.password());
     }
@@ -112,7 +112,7 @@ public final class TestStandby implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (control.isRunning()) {
-            control.pgCtl("-m", "immediate", "stop");
+            control.runPgCtl("-m", "immediate", "stop");
         }
     }
 }

@@ -75,7 +75,7 @@ class TwoDatacentersIT {
 
     @BeforeEach
     void startEverything() {
-        TestLab.rest();
+        TestLab.stopSource();
         place.deleteServerData();
         lab = Lab.open(LabHome.standard(), place.labDirectory());
         lab.deleteAllNodes();
@@ -127,18 +127,18 @@ class TwoDatacentersIT {
     @Test
     void bothMoveBackAsTheyCameAndForGood() {
         JsonNode plan = plan();
-        convoy.approve(plan);
+        convoy.approvePlan(plan);
         convoy.startWave("there-and-back");
-        convoy.run(1);
+        convoy.awaitRunId(1);
         assertThat(followed(true).state()).isEqualTo("ROLLED_BACK");
         assertThat(SourceFacts.findChangedFacts(plan, plan()))
                 .as("Cassandra's own keyspaces stay counted per datacenter")
                 .hasSize(2)
                 .allMatch(change -> change.startsWith("keyspace.system_"));
 
-        convoy.approve(plan());
+        convoy.approvePlan(plan());
         convoy.startWave("for-good");
-        convoy.run(2);
+        convoy.awaitRunId(2);
         assertThat(followed(false).state()).isEqualTo("SUCCEEDED");
 
         // Its clients wrote to the west only; everything has to be in the east as well.
@@ -148,12 +148,12 @@ class TwoDatacentersIT {
         assertThat(report.acknowledged()).isPositive();
         assertThat(report.lost() + report.unreadable() + report.missedReads()).isZero();
         assertThat(report.missingByNode()).isEqualTo(Map.of(NEW.get(1), 0L));
-        assertThat(convoy.auditIsIntact()).isTrue();
+        assertThat(convoy.isAuditIntact()).isTrue();
     }
 
     /** A job that changes the schema just now is in the way of a plan, and gone a moment later. */
     private JsonNode plan() {
-        return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
+        return await().atMost(Duration.ofMinutes(3)).until(convoy::createPlan, OrdersRig::canBeApproved);
     }
 
     private RunSummary followed(boolean rollBack) {

@@ -9,38 +9,38 @@ import java.util.Optional;
 /** Runs commands as another operating system user, on machines that allow the tests to switch users. */
 final class OtherUser {
 
-    private static final List<List<String>> WAYS = List.of(
+    private static final List<List<String>> SWITCH_USER_COMMANDS = List.of(
             List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"),
             List.of("sudo", "-n", "-u", "nobody"));
 
-    private final List<String> way;
+    private final List<String> commandPrefix;
 
-    private OtherUser(List<String> way) {
-        this.way = way;
+    private OtherUser(List<String> commandPrefix) {
+        this.commandPrefix = commandPrefix;
     }
 
     /** A command's exit code and its combined standard output and standard error. */
     record Result(int exitCode, String output) {}
 
-    static Optional<OtherUser> onThisMachine() {
-        String self = System.getProperty("user.name");
-        return WAYS.stream()
+    static Optional<OtherUser> findOnThisMachine() {
+        String currentUser = System.getProperty("user.name");
+        return SWITCH_USER_COMMANDS.stream()
                 .map(OtherUser::new)
-                .filter(user -> user.isSomebodyElse(self))
+                .filter(user -> user.isDifferentFrom(currentUser))
                 .findFirst();
     }
 
-    private boolean isSomebodyElse(String self) {
+    private boolean isDifferentFrom(String currentUser) {
         try {
-            Result who = run("id -un");
-            return who.exitCode() == 0 && !who.output().strip().equals(self);
+            Result idResult = runScript("id -un");
+            return idResult.exitCode() == 0 && !idResult.output().strip().equals(currentUser);
         } catch (IOException e) {
             return false;
         }
     }
 
-    Result run(String script) throws IOException {
-        List<String> command = new ArrayList<>(way);
+    Result runScript(String script) throws IOException {
+        List<String> command = new ArrayList<>(commandPrefix);
         command.addAll(List.of("sh", "-c", script));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();

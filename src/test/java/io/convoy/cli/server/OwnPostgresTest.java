@@ -105,14 +105,14 @@ class OwnPostgresTest {
 
     @Test
     void anotherUserOfThisMachineFindsNothingToUse() throws Exception {
-        Optional<OtherUser> somebody = OtherUser.onThisMachine();
+        Optional<OtherUser> somebody = OtherUser.findOnThisMachine();
         assumeTrue(somebody.isPresent(), "Run the tests as a user who may become 'nobody' (root, or one with sudo)");
         OtherUser eve = somebody.orElseThrow();
         // Only the home itself keeps them out.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         String password = Files.readString(home.postgresPasswordFile()).strip().replaceFirst(".*:", "");
 
-        assertThat(eve.run("ls -d " + directory).exitCode()).isZero();
+        assertThat(eve.runScript("ls -d " + directory).exitCode()).isZero();
         for (String attack : new String[] {
             "ls " + home.directory(),
             "cat " + home.postgresPasswordFile(),
@@ -120,9 +120,9 @@ class OwnPostgresTest {
             "touch " + home.directory().resolve("x"),
             "rm -rf " + home.postgresBinariesDirectory()
         }) {
-            assertThat(eve.run(attack).exitCode()).as(attack).isNotZero();
+            assertThat(eve.runScript(attack).exitCode()).as(attack).isNotZero();
         }
-        assertThat(eve.run("cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ | tr '\\0' '\\n'")
+        assertThat(eve.runScript("cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ | tr '\\0' '\\n'")
                         .output())
                 .contains("postgres")
                 .doesNotContain(password, postgres.convoyLogin().password());

@@ -16,19 +16,19 @@ import java.util.Map;
 public final class TestPostgres implements AutoCloseable {
 
     private final PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.SUPERUSER);
-    private final PostgresLauncher launch;
+    private final PostgresLauncher launcher;
     private final EmbeddedPostgres postgres;
-    private final PostgresLogin convoy;
+    private final PostgresLogin convoyLogin;
     private final PostgresControl control;
 
-    public TestPostgres(DemoDirectory place) throws IOException, SQLException {
-        place.deleteServerData();
-        this.launch = new PostgresLauncher(place.home().ensureExists(), administrator, BundledPostgres.findFreePort());
-        this.postgres = launch.start();
-        this.control = PostgresControl.ofRunning(place.home().databaseDirectory());
+    public TestPostgres(DemoDirectory demoDirectory) throws IOException, SQLException {
+        demoDirectory.deleteServerData();
+        this.launcher = new PostgresLauncher(demoDirectory.home().ensureExists(), administrator, BundledPostgres.findFreePort());
+        this.postgres = launcher.start();
+        this.control = PostgresControl.ofRunning(demoDirectory.home().databaseDirectory());
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
-            this.convoy = ConvoyDatabaseRole.createOrUpdate(connection);
+            this.convoyLogin = ConvoyDatabaseRole.createOrUpdate(connection);
             // Tests create tables as the administrator, and triggers in Convoy's sessions must read them.
             statement.execute("alter default privileges grant all on tables to " + ConvoyDatabaseRole.NAME);
         }
@@ -36,7 +36,7 @@ public final class TestPostgres implements AutoCloseable {
 
     /** Returns the environment variables with which Convoy connects to this server. */
     public Map<String, String> environment() {
-        return environment(launch.jdbcUrl());
+        return environment(launcher.jdbcUrl());
     }
 
     public Map<String, String> environment(String jdbcUrl) {
@@ -44,14 +44,14 @@ public final class TestPostgres implements AutoCloseable {
                 "QUARKUS_DATASOURCE_JDBC_URL",
                 jdbcUrl,
                 "QUARKUS_DATASOURCE_USERNAME",
-                convoy.user(),
+                convoyLogin.user(),
                 "QUARKUS_DATASOURCE_PASSWORD",
-                convoy.password());
+                convoyLogin.password());
     }
 
     /** Returns a JDBC URL with the administrator's credentials, for programs that accept only a URL. */
     public String urlWithLogin() {
-        return launch.jdbcUrl() + "?user=" + administrator().user() + "&password="
+        return launcher.jdbcUrl() + "?user=" + administrator().user() + "&password="
                 + administrator().password();
     }
 
@@ -80,8 +80,8 @@ public final class TestPostgres implements AutoCloseable {
      * Restarts the server with crash recovery, on the same port. {@code pg_ctl} finds the earlier options in the data
      * directory.
      */
-    public void startAgain() throws IOException {
-        control.pgCtl("restart");
+    public void restart() throws IOException {
+        control.runPgCtl("restart");
     }
 
     @Override

@@ -166,8 +166,8 @@ class ClaimTest {
             int step, Direction direction, boolean begun, List<Difference> changes, Optional<String> withheld) {
         PlannedStep planned = PLAN.steps().get(step);
         List<Attempt> earlier = begun ? List.of(Attempt.begin(planned.id(), direction, 1, 3, NOON)) : List.of();
-        UpcomingStep ahead = new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1));
-        return new ClaimContext(PLAN, ahead, earlier, direction == Direction.BACK, changes, withheld);
+        UpcomingStep upcomingStep = new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1));
+        return new ClaimContext(PLAN, upcomingStep, earlier, direction == Direction.BACK, changes, withheld);
     }
 
     private static ClaimContext leftNoTraces(ClaimContext seen) {

@@ -2,7 +2,7 @@ package io.convoy.execution.engine;
 
 import static io.convoy.execution.run.RunRig.ANN;
 import static io.convoy.execution.run.RunRig.inTransaction;
-import static io.convoy.execution.run.RunRig.waits;
+import static io.convoy.execution.run.RunRig.waitingOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -40,26 +40,26 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(PostgresForTests.class)
 class RunnerTest {
 
-    private final RunRig.Parts parts;
+    private final RunRig.Factory parts;
     private RunRig rig;
 
-    RunnerTest(RunRig.Parts parts) {
+    RunnerTest(RunRig.Factory parts) {
         this.parts = parts;
     }
 
     @BeforeEach
     void begin() {
-        rig = parts.begin(RunnerTest::plan);
+        rig = parts.startRun(RunnerTest::plan);
     }
 
     @AfterEach
     void end() {
-        rig.end();
+        rig.endAndCheckHistory();
     }
 
     @Test
     void everyStepIsTakenOnceInItsOrderAndTheRunSucceeds() {
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.scripts.calls()).containsExactly("first", "second", "point-of-no-return", "last");
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
@@ -69,106 +69,106 @@ class RunnerTest {
     @Test
     void aStepThatWaitsIsLookedAtAgainWhenItSaidAndToldWhatItRemembers() {
         Duration soon = Duration.ofMinutes(3);
-        rig.scripts.remembering("first", "job 7");
-        rig.scripts.script("first", Outcome.waiting("41 of 96 ranges", soon));
+        rig.scripts.rememberOnNextCall("first", "job 7");
+        rig.scripts.scriptOutcomes("first", Outcome.waiting("41 of 96 ranges", soon));
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(rig.state()).isInstanceOfSatisfying(RunState.Waiting.class, waiting -> {
             assertThat(waiting.reason()).isEqualTo("41 of 96 ranges");
             assertThat(waiting.until()).isCloseTo(rig.triggers.next.orElseThrow(), within(1, ChronoUnit.MILLIS));
         });
-        rig.advance();
-        assertThat(rig.scripts.lastKnown()).hasValue(new ScriptedHandlers.Note("job 7"));
+        rig.pollOnce();
+        assertThat(rig.scripts.lastMemory()).hasValue(new ScriptedHandlers.Note("job 7"));
         assertThat(rig.scripts.lastContext().attempt()).isEqualTo(1);
     }
 
     @Test
     void whatAStepRemembersOutlivesItsFailedAttemptsAndEndsWithIt() {
-        rig.scripts.remembering("first", "41 ranges");
-        rig.scripts.script("first", Outcome.retry("the node is down"));
-        rig.advance();
+        rig.scripts.rememberOnNextCall("first", "41 ranges");
+        rig.scripts.scriptOutcomes("first", Outcome.retry("the node is down"));
+        rig.pollOnce();
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(rig.scripts.lastContext().attempt()).isEqualTo(2);
-        assertThat(rig.scripts.lastKnown()).hasValue(new ScriptedHandlers.Note("41 ranges"));
-        assertThat(rig.memory("first")).isEmpty();
+        assertThat(rig.scripts.lastMemory()).hasValue(new ScriptedHandlers.Note("41 ranges"));
+        assertThat(rig.readMemory("first")).isEmpty();
     }
 
     @Test
     void aMemoryThatCannotBeReadStopsItsStepWhichARetryBeginsAnew() {
-        rig.remember("first", "{\"job\": 7}");
+        rig.storeMemory("first", "{\"job\": 7}");
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(rig.scripts.calls()).isEmpty();
         assertThat(rig.state())
                 .isInstanceOfSatisfying(RunState.NeedsAttention.class, stands -> assertThat(stands.reason())
                         .contains("stored progress of this step could not be read", "Retry"));
-        rig.ask(runs -> runs.retry(rig.run, ANN));
-        rig.drive();
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
+        rig.pollUntilIdle();
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
     }
 
     @Test
     void aFailureIsTriedAgainUntilSomebodyMustLook() {
         Outcome failure = Outcome.retry("the node is down");
-        rig.scripts.script("first", failure, failure, failure, failure, failure);
+        rig.scripts.scriptOutcomes("first", failure, failure, failure, failure, failure);
 
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.scripts.calls())
-                .hasSize(rig.guards.retryPolicy().maxAttempts())
+                .hasSize(rig.policies.retryPolicy().maxAttempts())
                 .containsOnly("first");
         assertThat(rig.state())
                 .isInstanceOfSatisfying(RunState.NeedsAttention.class, stands -> assertThat(stands.reason())
                         .isEqualTo("the node is down"));
-        rig.ask(runs -> runs.retry(rig.run, ANN));
-        rig.drive();
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
+        rig.pollUntilIdle();
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
     }
 
     @Test
     void aStepThatOnlyAPersonCanHelpIsBlockedWithoutAFailedAttemptAndGoesOnByItself() {
-        rig.scripts.failing("first", new NobodyIsLetIn());
+        rig.scripts.throwOnNextCall("first", new NobodyIsLetIn());
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(rig.state()).isInstanceOfSatisfying(RunState.Waiting.class, waiting -> assertThat(waiting.reason())
                 .isEqualTo("access.credentials (env:ORDERS) is refused"));
-        assertThat(rig.attempts("first", Direction.FORWARD))
+        assertThat(rig.listAttempts("first", Direction.FORWARD))
                 .singleElement()
                 .extracting(Attempt::result)
                 .isEqualTo(Optional.empty());
-        rig.drive();
+        rig.pollUntilIdle();
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
     }
 
     @Test
     void whatConvoysOwnDatabaseCouldNotDoIsNoFailedAttempt() {
         SQLException full = new SQLException("could not extend file: No space left on device", "53100");
-        rig.scripts.failing("first", new PersistenceException(full));
+        rig.scripts.throwOnNextCall("first", new PersistenceException(full));
 
-        assertThatThrownBy(() -> rig.advance()).hasRootCause(full);
-        assertThat(rig.attempts("first", Direction.FORWARD)).hasSize(1).allMatch(Attempt::isOpen);
-        rig.advance();
+        assertThatThrownBy(() -> rig.pollOnce()).hasRootCause(full);
+        assertThat(rig.listAttempts("first", Direction.FORWARD)).hasSize(1).allMatch(Attempt::isOpen);
+        rig.pollOnce();
 
-        assertThat(rig.attempts("first", Direction.FORWARD))
+        assertThat(rig.listAttempts("first", Direction.FORWARD))
                 .extracting(Attempt::result)
                 .containsExactly(done());
     }
 
     @Test
     void aLookThatFailsIsTakenAgainInTheSameAttempt() {
-        rig.scripts.failing("first", new IllegalStateException("no node answers"));
+        rig.scripts.throwOnNextCall("first", new IllegalStateException("no node answers"));
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(rig.state().reason())
                 .isEqualTo("IllegalStateException: no node answers; next try in 5 s (attempt 2 of 5)");
-        rig.drive();
-        assertThat(rig.attempts("first", Direction.FORWARD))
+        rig.pollUntilIdle();
+        assertThat(rig.listAttempts("first", Direction.FORWARD))
                 .extracting(Attempt::result)
                 .containsExactly(done());
     }
@@ -182,11 +182,11 @@ class RunnerTest {
 
     @Test
     void aStepThatTakesLongerThanItsLimitNeedsSomebody() {
-        rig.scripts.script("first", waits(), waits());
-        rig.advance();
+        rig.scripts.scriptOutcomes("first", waitingOutcome(), waitingOutcome());
+        rig.pollOnce();
 
-        rig.clock.forward(RunRig.LIMIT.plusSeconds(1));
-        rig.advance();
+        rig.clock.advance(RunRig.STEP_TIMEOUT.plusSeconds(1));
+        rig.pollOnce();
 
         assertThat(rig.state())
                 .isInstanceOfSatisfying(RunState.NeedsAttention.class, stands -> assertThat(stands.reason())
@@ -196,38 +196,38 @@ class RunnerTest {
     @Test
     void aWorkerThatDiesAfterItsIntentIsFollowedByOneInTheSameAttempt() {
         ClaimedStep abandoned =
-                rig.ledger.claim(rig.turn(), rig.clock.instant()).orElseThrow();
+                rig.ledger.claim(rig.runLease(), rig.clock.instant()).orElseThrow();
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(abandoned.attempt().number()).isEqualTo(1);
         assertThat(rig.scripts.lastContext().attempt()).isEqualTo(1);
-        assertThat(rig.attempts("first", Direction.FORWARD)).hasSize(1);
+        assertThat(rig.listAttempts("first", Direction.FORWARD)).hasSize(1);
     }
 
     @Test
     void aWorkerThatSleptThroughATakeoverWritesNothing() {
-        ClaimedStep asleep = rig.ledger.claim(rig.turn(), rig.clock.instant()).orElseThrow();
-        rig.advance();
+        ClaimedStep asleep = rig.ledger.claim(rig.runLease(), rig.clock.instant()).orElseThrow();
+        rig.pollOnce();
         RunState before = rig.state();
 
         assertThatThrownBy(() -> rig.ledger.settle(asleep, Outcome.giveUp("late"), rig.clock.instant()))
                 .isInstanceOf(StaleEpochException.class);
 
         assertThat(rig.state()).isEqualTo(before);
-        assertThat(rig.attempts("first", Direction.FORWARD))
+        assertThat(rig.listAttempts("first", Direction.FORWARD))
                 .extracting(Attempt::result)
                 .containsExactly(done());
     }
 
     @Test
     void aRollbackTakesBackWhatWasBegunInReverseAndNothingElse() {
-        rig.scripts.script("second", waits());
-        rig.advance();
-        rig.advance();
+        rig.scripts.scriptOutcomes("second", waitingOutcome());
+        rig.pollOnce();
+        rig.pollOnce();
 
-        rig.ask(runs -> runs.rollBack(rig.run, ANN));
-        rig.drive();
+        rig.sendCommand(runs -> runs.rollBack(rig.run, ANN));
+        rig.pollUntilIdle();
 
         assertThat(rig.scripts.calls()).containsExactly("first", "second", "undo second", "undo first");
         assertThat(rig.state()).isInstanceOf(RunState.RolledBack.class);
@@ -235,55 +235,55 @@ class RunnerTest {
 
     @Test
     void behindThePointOfNoReturnARollbackIsRefused() {
-        rig.scripts.script("last", waits());
-        rig.advance();
-        rig.advance();
-        rig.advance();
-        rig.advance();
+        rig.scripts.scriptOutcomes("last", waitingOutcome());
+        rig.pollOnce();
+        rig.pollOnce();
+        rig.pollOnce();
+        rig.pollOnce();
 
-        assertThatThrownBy(() -> rig.ask(runs -> runs.rollBack(rig.run, ANN)))
+        assertThatThrownBy(() -> rig.sendCommand(runs -> runs.rollBack(rig.run, ANN)))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("point of no return");
     }
 
     @Test
     void anUndoIsNotAnsweredByWhatWasSaidOnTheWayThere() {
-        rig.scripts.script("second", waits());
-        rig.ask(runs -> runs.confirmStep(rig.run, new StepId("first"), "yes, go", ANN));
-        rig.advance();
+        rig.scripts.scriptOutcomes("second", waitingOutcome());
+        rig.sendCommand(runs -> runs.confirmStep(rig.run, new StepId("first"), "yes, go", ANN));
+        rig.pollOnce();
         assertThat(rig.scripts.lastContext().confirmation()).hasValue("yes, go (ann)");
-        rig.advance();
-        rig.scripts.script("undo first", waits());
-        rig.ask(runs -> runs.rollBack(rig.run, ANN));
-        rig.advance();
-        rig.advance();
-        rig.advance();
+        rig.pollOnce();
+        rig.scripts.scriptOutcomes("undo first", waitingOutcome());
+        rig.sendCommand(runs -> runs.rollBack(rig.run, ANN));
+        rig.pollOnce();
+        rig.pollOnce();
+        rig.pollOnce();
 
         assertThat(rig.scripts.calls()).endsWith("undo first");
         assertThat(rig.scripts.lastContext().confirmation()).isEmpty();
-        rig.ask(runs -> runs.confirmStep(rig.run, new StepId("first"), "yes, back", ANN));
-        rig.advance();
+        rig.sendCommand(runs -> runs.confirmStep(rig.run, new StepId("first"), "yes, back", ANN));
+        rig.pollOnce();
         assertThat(rig.scripts.lastContext().confirmation()).hasValue("yes, back (ann)");
     }
 
     @Test
     void aStepOfWhichNothingIsAskedCannotBeConfirmed() {
-        rig.ask(runs -> runs.rollBack(rig.run, ANN));
-        rig.advance();
+        rig.sendCommand(runs -> runs.rollBack(rig.run, ANN));
+        rig.pollOnce();
 
-        assertThatThrownBy(() -> rig.ask(runs -> runs.confirmStep(rig.run, new StepId("last"), "yes", ANN)))
+        assertThatThrownBy(() -> rig.sendCommand(runs -> runs.confirmStep(rig.run, new StepId("last"), "yes", ANN)))
                 .isInstanceOf(Refusal.class);
     }
 
     @Test
     void aPausedRunDoesNothingUntilItIsResumed() {
-        rig.ask(runs -> runs.pause(rig.run, ANN));
-        rig.drive();
+        rig.sendCommand(runs -> runs.pause(rig.run, ANN));
+        rig.pollUntilIdle();
         assertThat(rig.scripts.calls()).isEmpty();
         assertThat(rig.state()).isInstanceOf(RunState.Paused.class);
 
-        rig.ask(runs -> runs.resume(rig.run, ANN));
-        rig.drive();
+        rig.sendCommand(runs -> runs.resume(rig.run, ANN));
+        rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
     }
@@ -293,7 +293,7 @@ class RunnerTest {
         ClusterName cluster =
                 inTransaction(() -> rig.runs.find(rig.run)).orElseThrow().cluster();
 
-        assertThatThrownBy(() -> rig.ask(runs -> runs.start(cluster, "other", 1, Digest.of("plan"), ANN)))
+        assertThatThrownBy(() -> rig.sendCommand(runs -> runs.start(cluster, "other", 1, Digest.of("plan"), ANN)))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("already in run " + rig.run);
     }

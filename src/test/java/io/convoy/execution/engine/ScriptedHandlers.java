@@ -23,30 +23,30 @@ public final class ScriptedHandlers {
     private final Map<String, RuntimeException> failures = new HashMap<>();
     private final List<String> calls = new ArrayList<>();
     private final List<StepContext> contexts = new ArrayList<>();
-    private final Map<String, String> toRemember = new HashMap<>();
-    private Optional<Note> lastKnown = Optional.empty();
+    private final Map<String, String> pendingMemories = new HashMap<>();
+    private Optional<Note> lastMemory = Optional.empty();
 
     /** The step memory of a scripted handler. */
     record Note(String text) {}
 
     /** Sets the outcomes that the handler returns, in order, for the gate with this question. */
-    public void script(String question, Outcome... outcomes) {
+    public void scriptOutcomes(String question, Outcome... outcomes) {
         scripts.put(question, new ArrayDeque<>(List.of(outcomes)));
     }
 
     /** Makes the handler throw once for the gate with this question. */
-    void failing(String question, RuntimeException failure) {
+    void throwOnNextCall(String question, RuntimeException failure) {
         failures.put(question, failure);
     }
 
     /** Makes the handler store the text in the step memory at its next call for this gate, whatever the outcome is. */
-    void remembering(String question, String text) {
-        toRemember.put(question, text);
+    void rememberOnNextCall(String question, String text) {
+        pendingMemories.put(question, text);
     }
 
     /** Returns the step memory that the most recently called handler received. */
-    Optional<Note> lastKnown() {
-        return lastKnown;
+    Optional<Note> lastMemory() {
+        return lastMemory;
     }
 
     /** Returns the questions of the gates whose handlers were called, in call order. */
@@ -58,24 +58,24 @@ public final class ScriptedHandlers {
         return contexts.get(contexts.size() - 1);
     }
 
-    public StepHandlerRegistry handlers() {
-        List<StepHandler<?, ?>> all = new ArrayList<>();
-        variants(Step.class).forEach(type -> all.add(new Scripted<>(type)));
-        return StepHandlerRegistry.of(all);
+    public StepHandlerRegistry registry() {
+        List<StepHandler<?, ?>> handlers = new ArrayList<>();
+        listStepTypes(Step.class).forEach(type -> handlers.add(new ScriptedHandler<>(type)));
+        return StepHandlerRegistry.of(handlers);
     }
 
     @SuppressWarnings("unchecked") // Each type is a permitted subclass of Step or of one of its sealed subtypes.
-    private static Stream<Class<? extends Step>> variants(Class<?> type) {
+    private static Stream<Class<? extends Step>> listStepTypes(Class<?> type) {
         return type.isSealed()
-                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(ScriptedHandlers::variants)
+                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(ScriptedHandlers::listStepTypes)
                 : Stream.of((Class<? extends Step>) type);
     }
 
-    private final class Scripted<S extends Step> implements StepHandler<S, Note> {
+    private final class ScriptedHandler<S extends Step> implements StepHandler<S, Note> {
 
         private final Class<S> type;
 
-        Scripted(Class<S> type) {
+        ScriptedHandler(Class<S> type) {
             this.type = type;
         }
 
@@ -94,8 +94,8 @@ public final class ScriptedHandlers {
             String question = step instanceof Gate gate ? gate.question() : step.tag();
             calls.add(question);
             contexts.add(context);
-            lastKnown = memory.get();
-            Optional.ofNullable(toRemember.remove(question)).map(Note::new).ifPresent(memory::set);
+            lastMemory = memory.get();
+            Optional.ofNullable(pendingMemories.remove(question)).map(Note::new).ifPresent(memory::set);
             RuntimeException failure = failures.remove(question);
             if (failure != null) {
                 throw failure;

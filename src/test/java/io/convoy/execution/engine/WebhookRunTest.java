@@ -30,8 +30,8 @@ import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.execution.triggers.RecordingRunTriggers;
-import io.convoy.hooks.delivery.Automation;
-import io.convoy.hooks.delivery.Automation.Answer;
+import io.convoy.hooks.delivery.FakeWebhookReceiver;
+import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.hooks.subscriptions.FakeSubscriptions;
 import io.convoy.hooks.subscriptions.HookSubscription;
 import io.convoy.inventory.document.InventoryExport;
@@ -102,15 +102,15 @@ class WebhookRunTest {
     Path secrets;
 
     private final RecordingRunTriggers triggers = new RecordingRunTriggers();
-    private final Deque<Answer> answers = new ArrayDeque<>();
-    private final Automation automation = new Automation(message -> next());
+    private final Deque<Reply> answers = new ArrayDeque<>();
+    private final FakeWebhookReceiver automation = new FakeWebhookReceiver(message -> next());
     private boolean diesBeforeSettling;
     private RunService runs;
     private Runner runner;
     private RunId run;
 
-    private synchronized Answer next() {
-        return Optional.ofNullable(answers.poll()).orElseGet(() -> Answer.of(200));
+    private synchronized Reply next() {
+        return Optional.ofNullable(answers.poll()).orElseGet(() -> Reply.of(200));
     }
 
     @BeforeEach
@@ -136,7 +136,7 @@ class WebhookRunTest {
     @AfterEach
     void endTheRun() {
         clock.reset();
-        subscriptions.endAll();
+        subscriptions.removeAll();
         automation.close();
         QuarkusTransaction.requiringNew().run(() -> store.findRun(run)
                 .filter(left -> !left.state().isFinal())
@@ -145,10 +145,10 @@ class WebhookRunTest {
 
     @Test
     void aHookThatSaysNotYetThreeTimesIsAskedAgainWhenItWishes() {
-        answers.add(Answer.of(202, "3 clients left"));
-        answers.add(Answer.of(
+        answers.add(Reply.of(202, "3 clients left"));
+        answers.add(Reply.of(
                 200, "{\"answer\": \"not-yet\", \"retryAfter\": \"PT5M\", \"reason\": \"team-b is moving\"}"));
-        answers.add(new Answer(503, "", List.of("Retry-After", "60")));
+        answers.add(new Reply(503, "", List.of("Retry-After", "60")));
 
         runner.poll(new FiredTrigger(run, "test"));
         assertThat(state().reason()).endsWith("says not yet (202)");
@@ -174,7 +174,7 @@ class WebhookRunTest {
 
     @Test
     void aHookThatFailsIsAskedAgainByTheStepsOwnRetries() {
-        answers.add(Answer.of(500, "stack trace"));
+        answers.add(Reply.of(500, "stack trace"));
 
         runner.poll(new FiredTrigger(run, "test"));
         assertThat(state().reason())
@@ -189,7 +189,7 @@ class WebhookRunTest {
 
     @Test
     void aRefusalNeedsAPersonAndOnlyAdministratorsReadWhatTheHookSaid() throws Exception {
-        answers.add(Answer.of(403, "{\"reason\": \"team-b is on leave\"}"));
+        answers.add(Reply.of(403, "{\"reason\": \"team-b is on leave\"}"));
 
         runner.poll(new FiredTrigger(run, "test"));
 
@@ -200,7 +200,7 @@ class WebhookRunTest {
                 .doesNotContain("hunter2");
         deliveries().body("items.verdict", contains("REFUSED")).body("items[0].said", equalTo("team-b is on leave"));
         assertThat(deliveries().extract().asString()).doesNotContain("hunter2");
-        String operator = TokensForTests.token("olga", "operator");
+        String operator = TokensForTests.createToken("olga", "operator");
         for (String path : List.of("/runs/" + run + "/deliveries", "/audit?limit=200", "/runs")) {
             assertThat(given().header("Authorization", "Bearer " + operator)
                             .get("/api/v1" + path)
@@ -229,7 +229,7 @@ class WebhookRunTest {
 
     @Test
     void theWayBackAsksAnotherQuestion() {
-        answers.add(Answer.of(202));
+        answers.add(Reply.of(202));
         runner.poll(new FiredTrigger(run, "test"));
 
         QuarkusTransaction.requiringNew().run(() -> runs.rollBack(run, ANN));
@@ -248,7 +248,7 @@ class WebhookRunTest {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> given().get("/api/v1/subscribers")
                 .then()
                 .body("items.find { it.receiver == '" + told + "' }.position", notNullValue()));
-        answers.add(Answer.of(403));
+        answers.add(Reply.of(403));
 
         runner.poll(new FiredTrigger(run, "test"));
         QuarkusTransaction.requiringNew().run(() -> runs.retry(run, ANN));
@@ -293,7 +293,7 @@ class WebhookRunTest {
 
     private ClusterName imported() {
         String name = "asked-" + UUID.randomUUID().toString().substring(0, 8);
-        String file = InventoryExport.toYaml(new Fleet(name, List.of(TestClusters.moving(name))));
+        String file = InventoryExport.toYaml(new Fleet(name, List.of(TestClusters.withTargetDatacenter(name))));
         imports.importFleet(ANN, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
         return new ClusterName(name);
     }
@@ -326,12 +326,12 @@ class WebhookRunTest {
         }
 
         @Override
-        public void settle(ClaimedStep work, Outcome outcome, Instant now) {
+        public void settle(ClaimedStep claimedStep, Outcome outcome, Instant now) {
             if (diesBeforeSettling) {
                 diesBeforeSettling = false;
                 throw new ProcessDied();
             }
-            QuarkusTransaction.requiringNew().run(() -> super.settle(work, outcome, now));
+            QuarkusTransaction.requiringNew().run(() -> super.settle(claimedStep, outcome, now));
         }
     }
 }

@@ -37,10 +37,10 @@ import java.util.stream.LongStream;
 public final class ModelRun {
 
     private static final int SEEDS = Integer.getInteger("convoy.seeds", 300);
-    private static final Duration BETWEEN_POLLS = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
     private static final int POLLS_BEFORE_REPAIR = 15;
     private static final int POLLS_BEFORE_DECISION = 40;
-    private static final int MOST_POLLS = 20_000;
+    private static final int MAX_POLLS = 20_000;
 
     private final ModelWorld world;
     private final DeletionGuards guards;
@@ -48,8 +48,8 @@ public final class ModelRun {
     private final RunNotes notes = JsonNotes.empty();
     private final Set<String> acceptedLosses = new TreeSet<>();
     private final List<String> history = new ArrayList<>();
-    private final int faults;
-    private final int turnsBackAt;
+    private final int faultsPerRun;
+    private final int rollbackStep;
     private final boolean isCareless;
     private RunState state = new RunState.Running(0);
     private Optional<String> memory = Optional.empty();
@@ -61,22 +61,22 @@ public final class ModelRun {
     private ModelRun(ModelWorld world, List<DeletionGuard> guards, long seed) {
         this.world = world;
         this.guards = new DeletionGuards(guards);
-        this.random = seeded(~seed);
-        this.faults = (int) (seed % 6);
-        this.turnsBackAt = random.nextBoolean() ? pickTurningStep() : -1;
-        this.isCareless = faults > 0 && random.nextInt(4) == 0;
+        this.random = createRandom(~seed);
+        this.faultsPerRun = (int) (seed % 6);
+        this.rollbackStep = random.nextBoolean() ? pickRollbackStep() : -1;
+        this.isCareless = faultsPerRun > 0 && random.nextInt(4) == 0;
     }
 
     /** Asserts for every seed that the run ends and loses no data except what the operator accepted by name. */
-    public static void assertSafe(Function<Random, ModelWorld> worlds) {
+    public static void assertSafe(Function<Random, ModelWorld> worldFactory) {
         for (long seed = 0; seed < SEEDS; seed++) {
-            ModelWorld world = worlds.apply(seeded(seed));
+            ModelWorld world = worldFactory.apply(createRandom(seed));
             ModelRun run = new ModelRun(world, world.guards(), seed);
             assertThat(run.findLostData())
                     .as("data lost with seed %d:%n%s", seed, run)
                     .isEmpty();
             assertThat(run.state.isFinal()).as("seed %d ends:%n%s", seed, run).isTrue();
-            if (run.faults == 0) {
+            if (run.faultsPerRun == 0) {
                 assertThat(run.decisions)
                         .as("decisions without a fault, seed %d:%n%s", seed, run)
                         .isZero();
@@ -85,28 +85,28 @@ public final class ModelRun {
     }
 
     /** Asserts that each guard is necessary: without it, some seed in one of these worlds loses data. */
-    public static void assertEveryGuardIsNeeded(List<Function<Random, ModelWorld>> kinds) {
-        Set<String> names = new TreeSet<>();
-        kinds.forEach(worlds -> worlds.apply(seeded(0))
+    public static void assertEveryGuardIsNeeded(List<Function<Random, ModelWorld>> worldFactories) {
+        Set<String> guardNames = new TreeSet<>();
+        worldFactories.forEach(worldFactory -> worldFactory.apply(createRandom(0))
                 .guards()
-                .forEach(guard -> names.add(guard.getClass().getName())));
-        assertThat(names).as("guards whose removal loses nothing").isNotEmpty().allMatch(name -> kinds.stream()
-                .anyMatch(worlds -> losesDataWithout(name, worlds)));
+                .forEach(guard -> guardNames.add(guard.getClass().getName())));
+        assertThat(guardNames).as("guards whose removal loses nothing").isNotEmpty().allMatch(name -> worldFactories.stream()
+                .anyMatch(worldFactory -> losesDataWithout(name, worldFactory)));
     }
 
-    private static boolean losesDataWithout(String removed, Function<Random, ModelWorld> worlds) {
+    private static boolean losesDataWithout(String removedGuard, Function<Random, ModelWorld> worldFactory) {
         return LongStream.range(0, SEEDS * 5L).anyMatch(seed -> {
-            ModelWorld world = worlds.apply(seeded(seed));
-            List<DeletionGuard> rest = world.guards().stream()
-                    .filter(guard -> !guard.getClass().getName().equals(removed))
+            ModelWorld world = worldFactory.apply(createRandom(seed));
+            List<DeletionGuard> remainingGuards = world.guards().stream()
+                    .filter(guard -> !guard.getClass().getName().equals(removedGuard))
                     .toList();
-            return rest.size() < world.guards().size()
-                    && !new ModelRun(world, rest, seed).findLostData().isEmpty();
+            return remainingGuards.size() < world.guards().size()
+                    && !new ModelRun(world, remainingGuards, seed).findLostData().isEmpty();
         });
     }
 
     /** Scrambles the seed, because the first values of {@link Random} hardly differ between neighbouring seeds. */
-    private static Random seeded(long seed) {
+    private static Random createRandom(long seed) {
         return new Random(new java.util.SplittableRandom(seed).nextLong());
     }
 
@@ -114,59 +114,59 @@ public final class ModelRun {
      * Picks the step at which the run is rolled back. Late rollbacks can lose the most, so half of them start in the
      * last three reversible steps.
      */
-    private int pickTurningStep() {
+    private int pickRollbackStep() {
         ChangePlan plan = world.plan();
-        int last = plan.pointOfNoReturn()
+        int lastReversibleStep = plan.pointOfNoReturn()
                 .map(id -> plan.steps().indexOf(plan.step(id)))
                 .orElse(plan.steps().size() - 1);
-        return Math.max(0, last - random.nextInt(random.nextBoolean() ? 3 : last + 1));
+        return Math.max(0, lastReversibleStep - random.nextInt(random.nextBoolean() ? 3 : lastReversibleStep + 1));
     }
 
     private List<String> findLostData() {
-        for (int poll = 0; poll < MOST_POLLS && state instanceof Active at; poll++) {
-            poll(at);
-            List<String> lost = world.findLostData(acceptedLosses);
-            if (!lost.isEmpty()) {
-                return lost;
+        for (int poll = 0; poll < MAX_POLLS && state instanceof Active active; poll++) {
+            pollStep(active);
+            List<String> lostData = world.findLostData(acceptedLosses);
+            if (!lostData.isEmpty()) {
+                return lostData;
             }
         }
         return List.of();
     }
 
-    private void poll(Active at) {
-        PlannedStep planned = world.plan().steps().get(at.step());
-        Optional<Step> current = at.direction() == Direction.FORWARD
-                ? Optional.of(planned.apply())
-                : planned.undo().step();
-        if (current.isEmpty()) {
-            moveTo(at.stepCompleted(world.plan().steps().size()));
+    private void pollStep(Active active) {
+        PlannedStep plannedStep = world.plan().steps().get(active.step());
+        Optional<Step> currentStep = active.direction() == Direction.FORWARD
+                ? Optional.of(plannedStep.apply())
+                : plannedStep.undo().step();
+        if (currentStep.isEmpty()) {
+            moveTo(active.stepCompleted(world.plan().steps().size()));
             return;
         }
-        Step step = current.get();
-        Position position = new Position(world.plan(), at.step(), at.direction());
-        world.observe(position);
-        if (polls < 3 && random.nextInt(world.plan().steps().size()) < faults) {
+        Step step = currentStep.get();
+        Position position = new Position(world.plan(), active.step(), active.direction());
+        world.observePosition(position);
+        if (polls < 3 && random.nextInt(world.plan().steps().size()) < faultsPerRun) {
             history.add("fault: " + world.injectFault(random, position));
         }
-        if (at.direction() == Direction.FORWARD && at.step() == turnsBackAt) {
-            history.add("rollback at " + planned.id());
-            moveTo(at.rollBack());
+        if (active.direction() == Direction.FORWARD && active.step() == rollbackStep) {
+            history.add("rollback at " + plannedStep.id());
+            moveTo(active.rollBack());
         } else if (polls == 0
                 && isCareless
                 && world.canBeSkipped(step)
                 && random.nextBoolean()
                 && guards.listUnacceptedLosses(step, position, notes).isEmpty()) {
-            complete(at, "skipped " + planned.id());
+            completeStep(active, "skipped " + plannedStep.id());
         } else {
-            settle(at, step, position, call(planned, step, position));
+            handleOutcome(active, step, position, callHandler(plannedStep, step, position));
         }
     }
 
-    private Outcome call(PlannedStep planned, Step step, Position position) {
-        now = now.plus(BETWEEN_POLLS);
+    private Outcome callHandler(PlannedStep plannedStep, Step step, Position position) {
+        now = now.plus(POLL_INTERVAL);
         StepContext context = new StepContext(
                 StepDriver.RUN,
-                planned.id(),
+                plannedStep.id(),
                 position.direction(),
                 world.cluster(),
                 1,
@@ -174,62 +174,62 @@ public final class ModelRun {
                 stepStarted,
                 Optional.empty(),
                 notes);
-        JsonStepMemory known = new JsonStepMemory(memory);
+        JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
-            return guards.check(step, position, context).orElseGet(() -> world.advance(step, context, known));
+            return guards.check(step, position, context).orElseGet(() -> world.pollStep(step, context, jsonMemory));
         } catch (RuntimeException e) {
             return new Outcome.PollFailed(e.toString());
         } finally {
-            memory = known.currentJson();
+            memory = jsonMemory.currentJson();
         }
     }
 
-    private void settle(Active at, Step step, Position position, Outcome outcome) {
-        String name = at.direction() + " " + world.plan().steps().get(at.step()).id();
+    private void handleOutcome(Active active, Step step, Position position, Outcome outcome) {
+        String name = active.direction() + " " + world.plan().steps().get(active.step()).id();
         if (outcome instanceof Outcome.Done) {
-            complete(at, name);
+            completeStep(active, name);
         } else if (++polls % POLLS_BEFORE_DECISION == 0) {
             history.add("stuck at " + name + ": " + outcome);
             decisions++;
-            decide(at, step, position, outcome);
+            decideAsOperator(active, step, position, outcome);
         } else if (polls % POLLS_BEFORE_DECISION == POLLS_BEFORE_REPAIR) {
             history.add("repair at " + name + ": " + outcome);
-            world.repair(random);
+            world.repairFaults(random);
         }
     }
 
-    private void decide(Active at, Step step, Position position, Outcome outcome) {
-        List<StepObjection> waivable = StepObjections.listIn(outcome).stream()
+    private void decideAsOperator(Active active, Step step, Position position, Outcome outcome) {
+        List<StepObjection> waivableObjections = StepObjections.listIn(outcome).stream()
                 .filter(objection -> !objection.isLoss())
                 .toList();
         List<StepObjection> losses = guards.listUnacceptedLosses(step, position, notes);
-        if (!waivable.isEmpty()) {
-            waivable.forEach(this::overrule);
-        } else if (at.direction() == Direction.FORWARD
-                && RollbackPolicy.canRollBack(world.plan(), at)
+        if (!waivableObjections.isEmpty()) {
+            waivableObjections.forEach(this::waiveObjection);
+        } else if (active.direction() == Direction.FORWARD
+                && RollbackPolicy.canRollBack(world.plan(), active)
                 && random.nextBoolean()) {
             history.add("rollback");
-            moveTo(at.rollBack());
+            moveTo(active.rollBack());
         } else if (!losses.isEmpty()) {
-            losses.forEach(this::overrule);
+            losses.forEach(this::waiveObjection);
             losses.forEach(loss -> acceptedLosses.add(loss.name()));
         } else {
-            complete(at, "overridden");
+            completeStep(active, "overridden");
         }
     }
 
-    private void overrule(StepObjection objection) {
+    private void waiveObjection(StepObjection objection) {
         history.add("overruled " + objection);
         Waiver.save(notes, new Waiver(objection, "model", "operator", now));
     }
 
-    private void complete(Active at, String event) {
+    private void completeStep(Active active, String event) {
         history.add(event);
-        moveTo(at.stepCompleted(world.plan().steps().size()));
+        moveTo(active.stepCompleted(world.plan().steps().size()));
     }
 
-    private void moveTo(RunState next) {
-        state = next;
+    private void moveTo(RunState nextState) {
+        state = nextState;
         memory = Optional.empty();
         polls = 0;
         stepStarted = now;

@@ -26,13 +26,13 @@ public interface ModelWorld {
      * Polls a step once, either with its real handler or with a model of its effect that deletes without any check. An
      * unknown kind of step throws an {@link AssertionError}; a {@link RuntimeException} counts as a failed poll.
      */
-    Outcome advance(Step step, StepContext context, JsonStepMemory memory);
+    Outcome pollStep(Step step, StepContext context, JsonStepMemory memory);
 
     /** Injects one fault between two polls, and returns its description. */
     String injectFault(Random random, Position position);
 
     /** Does what an operator can do about a step that is stuck. Some faults may be permanent. */
-    void repair(Random random);
+    void repairFaults(Random random);
 
     /**
      * Describes the acknowledged data whose last copy a step has deleted, except for the data that the accepted losses
@@ -46,5 +46,5 @@ public interface ModelWorld {
     }
 
     /** Receives each position that the run reaches, as the run's stored attempts would show it. */
-    default void observe(Position position) {}
+    default void observePosition(Position position) {}
 }

@@ -23,7 +23,7 @@ public final class ScriptedGuard implements DeletionGuard {
 
     private final Map<String, Supplier<List<StepObjection>>> scripts = new ConcurrentHashMap<>();
 
-    public void script(String cluster, Supplier<List<StepObjection>> objections) {
+    public void scriptObjections(String cluster, Supplier<List<StepObjection>> objections) {
         scripts.put(cluster, objections);
     }
 

@@ -30,59 +30,59 @@ class LatenciesTest {
 
     private static final Instant NOON = Instant.parse("2026-12-18T12:00:00Z");
 
-    private final RunRig.Parts parts;
-    private final LatencyStore latencies;
+    private final RunRig.Factory parts;
+    private final LatencyStore latencyStore;
     private final PretendedFleet fleet;
 
     private RunRig rig;
 
-    LatenciesTest(RunRig.Parts parts, LatencyStore latencies, PretendedFleet fleet) {
+    LatenciesTest(RunRig.Factory parts, LatencyStore latencyStore, PretendedFleet fleet) {
         this.parts = parts;
-        this.latencies = latencies;
+        this.latencyStore = latencyStore;
         this.fleet = fleet;
     }
 
     @BeforeEach
     void begin() {
-        rig = parts.begin(cluster ->
+        rig = parts.startRun(cluster ->
                 RunRig.plan(cluster, List.of(RunRig.step("wait", new Gate("wait"), Undo.none("It stays.")))));
     }
 
     @AfterEach
     void end() {
-        fleet.end();
-        rig.end();
+        fleet.endActiveRuns();
+        rig.endAndCheckHistory();
     }
 
     @Test
     void aRunHasOneSampleAMinuteAndOfOldOnesOneInTen() {
-        assertThat(latencies.listRunsWithoutSample(NOON)).extracting(run -> run.id()).contains(rig.run);
+        assertThat(latencyStore.listRunsWithoutSample(NOON)).extracting(run -> run.id()).contains(rig.run);
         for (int minute = 0; minute < 25; minute++) {
-            latencies.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(minute, 0));
-            latencies.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(999, 0));
+            latencyStore.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(minute, 0));
+            latencyStore.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(999, 0));
         }
-        assertThat(latencies.listRunsWithoutSample(NOON)).extracting(run -> run.id()).doesNotContain(rig.run);
+        assertThat(latencyStore.listRunsWithoutSample(NOON)).extracting(run -> run.id()).doesNotContain(rig.run);
 
-        latencies.downsample(NOON.plusSeconds(20 * 60));
+        latencyStore.downsample(NOON.plusSeconds(20 * 60));
 
-        assertThat(latencies.listSamples(rig.run, 100))
+        assertThat(latencyStore.listSamples(rig.run, 100))
                 .extracting(LatencySample::at)
                 .hasSize(7)
                 .startsWith(NOON, NOON.plusSeconds(600), NOON.plusSeconds(1_200));
-        assertThat(latencies.findFirst(rig.run).map(LatencySample::latency)).contains(felt(0, 0));
-        assertThat(latencies.findLatest(rig.run).map(LatencySample::latency)).contains(felt(24, 0));
+        assertThat(latencyStore.findFirst(rig.run).map(LatencySample::latency)).contains(felt(0, 0));
+        assertThat(latencyStore.findLatest(rig.run).map(LatencySample::latency)).contains(felt(24, 0));
     }
 
     @Test
     void whereThereIsNoRoomForAllTheWorstIsShown() {
-        ClusterName cluster = fleet.approved(1, Duration.ofHours(1)).get(0);
+        ClusterName cluster = fleet.importAndApprove(1, Duration.ofHours(1)).get(0);
         RunId run =
-                PretendedFleet.inTransaction(() -> fleet.start(cluster, "felt")).id();
-        latencies.saveSample(run, NOON, felt(500, 0));
-        latencies.saveSample(run, NOON.plusSeconds(60), felt(20, 3));
-        latencies.saveSample(run, NOON.plusSeconds(120), felt(30, 0));
+                PretendedFleet.inTransaction(() -> fleet.startRun(cluster, "felt")).id();
+        latencyStore.saveSample(run, NOON, felt(500, 0));
+        latencyStore.saveSample(run, NOON.plusSeconds(60), felt(20, 3));
+        latencyStore.saveSample(run, NOON.plusSeconds(120), felt(30, 0));
 
-        assertThat(latencies.listSamples(run, 2)).extracting(LatencySample::latency).containsExactly(felt(20, 3), felt(30, 0));
+        assertThat(latencyStore.listSamples(run, 2)).extracting(LatencySample::latency).containsExactly(felt(20, 3), felt(30, 0));
         given().get("/api/v1/runs/" + run + "/latencies")
                 .then()
                 .statusCode(200)

@@ -35,7 +35,7 @@ class LeaseMonitorTest {
     SchemaFreezes freezes;
 
     @Inject
-    RunRig.Parts parts;
+    RunRig.Factory parts;
 
     @Inject
     RunAbandonment abandonment;
@@ -56,7 +56,7 @@ class LeaseMonitorTest {
     @Test
     void theMonitorEndsTheLeaseOfAnAbandonedRun() {
         PlannedStep freeze = RunRig.step("freeze", new CassandraStep.FreezeSchema(List.of("old")), Undo.none("None."));
-        RunRig rig = parts.begin(name -> RunRig.plan(name, List.of(freeze)));
+        RunRig rig = parts.startRun(name -> RunRig.plan(name, List.of(freeze)));
         ClusterName cluster =
                 abandonment.abandon(rig.run, "given up", RunRig.ANN).cluster();
         freezes.requestFreeze(cluster, rig.run, "rebuild");

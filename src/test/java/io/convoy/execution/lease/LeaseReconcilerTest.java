@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class LeaseReconcilerTest {
 
-    private static final Cluster CLUSTER = TestClusters.moving("leased");
+    private static final Cluster CLUSTER = TestClusters.withTargetDatacenter("leased");
     private static final RunId RUN = RunId.random();
     private static final RunState.Running RUNNING = new RunState.Running(0);
 

@@ -55,60 +55,60 @@ import java.util.function.Function;
 public final class RunRig {
 
     public static final Actor ANN = new Actor("ann");
-    public static final Duration LIMIT = Duration.ofMinutes(10);
+    public static final Duration STEP_TIMEOUT = Duration.ofMinutes(10);
 
     public final RecordingRunTriggers triggers = new RecordingRunTriggers();
     public final ScriptedHandlers scripts = new ScriptedHandlers();
     public final RunStore store;
-    public final RunPolicies guards;
+    public final RunPolicies policies;
     public final InventoryStore inventory;
     public final ShiftedClock clock;
     public final RunPlanSource plans;
     public final RunLedger ledger;
-    final Runner runner;
+    final Runner poller;
     public final RunService runs;
     public final RunId run;
     private final AuditLog audit;
 
-    private RunRig(Parts parts, ClusterName cluster, ChangePlan plan) {
-        store = parts.store;
-        guards = parts.guards;
-        inventory = parts.inventory;
-        clock = parts.clock;
-        audit = parts.audit;
+    private RunRig(Factory factory, ClusterName cluster, ChangePlan plan) {
+        store = factory.store;
+        policies = factory.policies;
+        inventory = factory.inventory;
+        clock = factory.clock;
+        audit = factory.audit;
         plans = ignored -> plan;
-        ledger = new LedgerInTransactions(parts.confirmations, parts.notes);
-        runner = new Runner(
+        ledger = new TransactionalLedger(factory.confirmations, factory.notes);
+        poller = new Runner(
                 ledger,
-                scripts.handlers(),
+                scripts.registry(),
                 List.of(),
                 new DeletionGuards(List.of()),
                 new RunWatchers(List.of()),
                 inventory,
                 clock);
-        runs = new RunService(store, parts.confirmations, plans, new RunCommands(store, triggers, guards, clock), clock);
+        runs = new RunService(store, factory.confirmations, plans, new RunCommands(store, triggers, policies, clock), clock);
         run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();
     }
 
     /** Holds the beans that a rig needs from the CDI container, and creates rigs. */
     @Dependent
-    public static class Parts {
+    public static class Factory {
 
         private final RunStore store;
         private final ConfirmationStore confirmations;
         private final NoteStore notes;
-        private final RunPolicies guards;
+        private final RunPolicies policies;
         private final InventoryStore inventory;
         private final InventoryImporter imports;
         private final AuditLog audit;
         private final ShiftedClock clock;
 
-        Parts(
+        Factory(
                 RunStore store,
                 ConfirmationStore confirmations,
                 NoteStore notes,
-                RunPolicies guards,
+                RunPolicies policies,
                 InventoryStore inventory,
                 InventoryImporter imports,
                 AuditLog audit,
@@ -116,7 +116,7 @@ public final class RunRig {
             this.store = store;
             this.confirmations = confirmations;
             this.notes = notes;
-            this.guards = guards;
+            this.policies = policies;
             this.inventory = inventory;
             this.imports = imports;
             this.audit = audit;
@@ -124,12 +124,12 @@ public final class RunRig {
         }
 
         /** Imports a new cluster and starts a run for it. */
-        public RunRig begin(Function<ClusterName, ChangePlan> planned) {
+        public RunRig startRun(Function<ClusterName, ChangePlan> planFactory) {
             String name = "run-" + UUID.randomUUID().toString().substring(0, 8);
-            String file = InventoryExport.toYaml(new Fleet(name, List.of(TestClusters.moving(name))));
+            String file = InventoryExport.toYaml(new Fleet(name, List.of(TestClusters.withTargetDatacenter(name))));
             imports.importFleet(ANN, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
             ClusterName cluster = new ClusterName(name);
-            return new RunRig(this, cluster, planned.apply(cluster));
+            return new RunRig(this, cluster, planFactory.apply(cluster));
         }
     }
 
@@ -137,38 +137,38 @@ public final class RunRig {
      * Asserts that the run's audit history breaks no rule, and ends the run. The admission rule is ignored, because the
      * rig starts runs without admission.
      */
-    public void end() {
+    public void endAndCheckHistory() {
         HistoryCheck check = new HistoryCheck();
-        entries().forEach(check::add);
+        listAuditEntries().forEach(check::add);
         assertThat(check.createReport(clock.instant()).violations())
                 .filteredOn(violation -> !violation.rule().equals("admitted"))
                 .isEmpty();
         clock.reset();
         inTransaction(() -> store.findRun(run)
-                .filter(left -> !left.state().isFinal())
-                .map(left -> store.writeState(left, new RunState.RolledBack(), clock.instant())));
+                .filter(storedRun -> !storedRun.state().isFinal())
+                .map(storedRun -> store.writeState(storedRun, new RunState.RolledBack(), clock.instant())));
     }
 
-    public void advance() {
-        runner.poll(turn());
+    public void pollOnce() {
+        poller.poll(runLease());
     }
 
     /**
      * Polls the run as the dispatcher would, moving the clock to each due time, until no poll is scheduled or 50 have
      * been made.
      */
-    public void drive() {
-        for (int looks = 0; looks < 50 && triggers.next.isPresent(); looks++) {
-            Instant next = triggers.next.get();
+    public void pollUntilIdle() {
+        for (int polls = 0; polls < 50 && triggers.next.isPresent(); polls++) {
+            Instant nextPollAt = triggers.next.get();
             triggers.next = Optional.empty();
-            if (next.isAfter(clock.instant())) {
-                clock.forward(Duration.between(clock.instant(), next));
+            if (nextPollAt.isAfter(clock.instant())) {
+                clock.advance(Duration.between(clock.instant(), nextPollAt));
             }
-            advance();
+            pollOnce();
         }
     }
 
-    public FiredTrigger turn() {
+    public FiredTrigger runLease() {
         return new FiredTrigger(run, "test");
     }
 
@@ -177,36 +177,36 @@ public final class RunRig {
     }
 
     /** Executes an operator's command in a new transaction. */
-    public void ask(Consumer<RunService> wish) {
-        QuarkusTransaction.requiringNew().run(() -> wish.accept(runs));
+    public void sendCommand(Consumer<RunService> command) {
+        QuarkusTransaction.requiringNew().run(() -> command.accept(runs));
     }
 
-    public List<Attempt> attempts(String step, RunState.Direction direction) {
+    public List<Attempt> listAttempts(String step, RunState.Direction direction) {
         return inTransaction(() -> store.listAttempts(run, new StepId(step), direction));
     }
 
     /** Returns the step memory of the forward direction, as JSON. */
-    public Optional<String> memory(String step) {
+    public Optional<String> readMemory(String step) {
         return inTransaction(() -> store.loadMemory(run, new StepId(step), RunState.Direction.FORWARD))
                 .initialJson();
     }
 
-    public void remember(String step, String json) {
+    public void storeMemory(String step, String json) {
         QuarkusTransaction.requiringNew()
                 .run(() -> store.saveMemory(run, new StepId(step), RunState.Direction.FORWARD, Optional.of(json)));
     }
 
-    public List<AuditEntry> acts(String act) {
-        return entries().stream().filter(entry -> entry.act().act().equals(act)).toList();
+    public List<AuditEntry> findAuditEntries(String action) {
+        return listAuditEntries().stream().filter(entry -> entry.act().act().equals(action)).toList();
     }
 
-    private List<AuditEntry> entries() {
+    private List<AuditEntry> listAuditEntries() {
         String cluster =
                 inTransaction(() -> store.findRun(run)).orElseThrow().cluster().value();
         return audit.listEntries(0, AuditLog.MAX_PAGE_SIZE, Optional.of(cluster));
     }
 
-    public static Outcome waits() {
+    public static Outcome waitingOutcome() {
         return Outcome.waiting("under way", Duration.ofSeconds(5));
     }
 
@@ -216,7 +216,7 @@ public final class RunRig {
 
     public static PlannedStep step(String id, Step apply, Undo undo) {
         return new PlannedStep(
-                new StepId(id), "phase", "Do " + id, apply, undo, "To know.", Duration.ofMinutes(1), LIMIT);
+                new StepId(id), "phase", "Do " + id, apply, undo, "To know.", Duration.ofMinutes(1), STEP_TIMEOUT);
     }
 
     public static <T> T inTransaction(Callable<T> work) {
@@ -224,20 +224,20 @@ public final class RunRig {
     }
 
     /** Adds the transactions that the container's interceptor provides for the real ledger. */
-    private final class LedgerInTransactions extends RunLedger {
+    private final class TransactionalLedger extends RunLedger {
 
-        LedgerInTransactions(ConfirmationStore confirmations, NoteStore notes) {
-            super(store, confirmations, notes, plans, triggers, guards);
+        TransactionalLedger(ConfirmationStore confirmations, NoteStore notes) {
+            super(store, confirmations, notes, plans, triggers, policies);
         }
 
         @Override
-        public Optional<ClaimedStep> claim(FiredTrigger turn, Instant now) {
-            return inTransaction(() -> super.claim(turn, now));
+        public Optional<ClaimedStep> claim(FiredTrigger lease, Instant now) {
+            return inTransaction(() -> super.claim(lease, now));
         }
 
         @Override
-        public void settle(ClaimedStep work, Outcome outcome, Instant now) {
-            QuarkusTransaction.requiringNew().run(() -> super.settle(work, outcome, now));
+        public void settle(ClaimedStep claimedStep, Outcome outcome, Instant now) {
+            QuarkusTransaction.requiringNew().run(() -> super.settle(claimedStep, outcome, now));
         }
     }
 }

@@ -84,7 +84,7 @@ class StallTest {
                 NOON,
                 NOON,
                 new Actor("ada"));
-        ClaimedStep work = new ClaimedStep(
+        ClaimedStep claimedStep = new ClaimedStep(
                 run,
                 plan,
                 STEP,
@@ -96,7 +96,7 @@ class StallTest {
                 Optional.empty());
         Outcome waiting = new Outcome.Waiting(progress, Duration.ofSeconds(2));
         RetryPolicy once = new RetryPolicy(1, Duration.ofSeconds(5), 2, Duration.ofMinutes(1));
-        return Settlement.of(work, waiting, once, now);
+        return Settlement.of(claimedStep, waiting, once, now);
     }
 
     private static Attempt attempt() {

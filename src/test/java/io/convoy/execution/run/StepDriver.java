@@ -27,21 +27,21 @@ public final class StepDriver {
     public static final RunId RUN = new RunId(new UUID(0, 1));
 
     private final Cluster cluster;
-    private final Patience patience;
+    private final PollLimits pollLimits;
     private final Predicate<RuntimeException> endsAttempt;
     private RunNotes notes = JsonNotes.empty();
     private Optional<String> memory = Optional.empty();
     private RunState.Direction direction = RunState.Direction.FORWARD;
-    private Outcome last = Outcome.waiting("not begun", Duration.ZERO);
+    private Outcome lastOutcome = Outcome.waiting("not begun", Duration.ZERO);
 
     /**
      * Creates a driver.
      *
      * @param endsAttempt selects the exceptions that, as in the engine, only end an attempt; all others fail the test
      */
-    public StepDriver(Cluster cluster, Patience patience, Predicate<RuntimeException> endsAttempt) {
+    public StepDriver(Cluster cluster, PollLimits pollLimits, Predicate<RuntimeException> endsAttempt) {
         this.cluster = cluster;
-        this.patience = patience;
+        this.pollLimits = pollLimits;
         this.endsAttempt = endsAttempt;
     }
 
@@ -51,50 +51,50 @@ public final class StepDriver {
      * @param timeout how long the step may take
      * @param maxPause the longest pause between two polls, even if the handler asks for a longer one
      */
-    public record Patience(Duration limit, Duration mostPause) {}
+    public record PollLimits(Duration timeout, Duration maxPause) {}
 
     /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
-    public <S extends Step> List<String> complete(StepHandler<S, ?> handler, S step) {
+    public <S extends Step> List<String> completeStep(StepHandler<S, ?> handler, S step) {
         // Like the engine, the driver keeps polling a blocked step.
-        Outcome end =
-                until(handler, step, outcome -> outcome instanceof Outcome.Done || outcome instanceof Outcome.Failed);
-        if (end instanceof Outcome.Done done) {
+        Outcome finalOutcome =
+                pollUntil(handler, step, outcome -> outcome instanceof Outcome.Done || outcome instanceof Outcome.Failed);
+        if (finalOutcome instanceof Outcome.Done done) {
             return done.evidence();
         }
-        throw new AssertionError(step + " ended with " + end);
+        throw new AssertionError(step + " ended with " + finalOutcome);
     }
 
     /** Starts the step with empty memory, and polls it until its outcome meets the condition. */
-    public <S extends Step> Outcome until(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
-        forget();
-        return goOn(handler, step, wish);
+    public <S extends Step> Outcome pollUntil(StepHandler<S, ?> handler, S step, Predicate<Outcome> condition) {
+        clearMemory();
+        return continueUntil(handler, step, condition);
     }
 
     /** Polls the step until its outcome meets the condition, keeping the step memory of earlier polls. */
-    public <S extends Step> Outcome goOn(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
-        await().atMost(patience.limit())
+    public <S extends Step> Outcome continueUntil(StepHandler<S, ?> handler, S step, Predicate<Outcome> condition) {
+        await().atMost(pollLimits.timeout())
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .pollInterval((count, previous) -> pause())
-                .untilAsserted(() -> look(handler, step, wish));
-        return last;
+                .pollInterval((count, previous) -> nextPause())
+                .untilAsserted(() -> pollAndAssert(handler, step, condition));
+        return lastOutcome;
     }
 
     /**
      * Polls once and asserts the condition. A permanent failure ends the test at once with its reason, because the step
      * would never recover.
      */
-    private <S extends Step> void look(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
-        Outcome seen = call(handler, step);
-        boolean wished = wish.test(seen);
-        if (!wished && seen instanceof Outcome.Failed failed && !failed.retryable()) {
+    private <S extends Step> void pollAndAssert(StepHandler<S, ?> handler, S step, Predicate<Outcome> condition) {
+        Outcome outcome = callHandler(handler, step);
+        boolean isMet = condition.test(outcome);
+        if (!isMet && outcome instanceof Outcome.Failed failed && !failed.retryable()) {
             throw new IllegalStateException(step + " has given up: " + failed.reason());
         }
-        assertThat(wished).as("%s: %s", step, seen).isTrue();
+        assertThat(isMet).as("%s: %s", step, outcome).isTrue();
     }
 
     /** Makes all later polls part of a rollback. */
-    public void turnBack() {
+    public void startRollback() {
         direction = RunState.Direction.BACK;
     }
 
@@ -109,7 +109,7 @@ public final class StepDriver {
     }
 
     /** Waives the objections on which an outcome waits, as an operator would. */
-    public void overrule(Outcome outcome) {
+    public void waiveObjections(Outcome outcome) {
         assertThat(StepObjections.listIn(outcome))
                 .as("objections of %s", outcome)
                 .isNotEmpty();
@@ -118,9 +118,9 @@ public final class StepDriver {
     }
 
     /** Wraps a handler so that the guards are checked before each call, as at that position of a run. */
-    public static <S extends Step, M extends Record> StepHandler<S, M> guarded(
+    public static <S extends Step, M extends Record> StepHandler<S, M> withGuards(
             StepHandler<S, M> handler, Position position, DeletionGuard... guards) {
-        DeletionGuards all = new DeletionGuards(List.of(guards));
+        DeletionGuards deletionGuards = new DeletionGuards(List.of(guards));
         return new StepHandler<>() {
             @Override
             public Class<S> stepType() {
@@ -134,41 +134,41 @@ public final class StepDriver {
 
             @Override
             public Outcome advance(S step, StepContext context, StepMemory<M> memory) {
-                return all.check(step, position, context).orElseGet(() -> handler.advance(step, context, memory));
+                return deletionGuards.check(step, position, context).orElseGet(() -> handler.advance(step, context, memory));
             }
         };
     }
 
     /** Clears the step memory. */
-    public void forget() {
+    public void clearMemory() {
         memory = Optional.empty();
     }
 
-    private <S extends Step, M extends Record> Outcome call(StepHandler<S, M> handler, S step) {
+    private <S extends Step, M extends Record> Outcome callHandler(StepHandler<S, M> handler, S step) {
         Instant now = Instant.now();
         StepContext context =
                 new StepContext(RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty(), notes);
-        JsonStepMemory known = new JsonStepMemory(memory);
+        JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
-            last = handler.advance(step, context, known.deserialize(handler.memoryType()).orElseThrow());
+            lastOutcome = handler.advance(step, context, jsonMemory.deserialize(handler.memoryType()).orElseThrow());
         } catch (RuntimeException e) {
             if (!endsAttempt.test(e)) {
                 throw e;
             }
-            last = Outcome.waiting(String.valueOf(e.getMessage()), Duration.ofSeconds(1));
+            lastOutcome = Outcome.waiting(String.valueOf(e.getMessage()), Duration.ofSeconds(1));
         }
-        memory = known.currentJson();
-        return last;
+        memory = jsonMemory.currentJson();
+        return lastOutcome;
     }
 
-    private Duration pause() {
-        return wished().compareTo(patience.mostPause()) < 0 ? wished() : patience.mostPause();
+    private Duration nextPause() {
+        return requestedPause().compareTo(pollLimits.maxPause()) < 0 ? requestedPause() : pollLimits.maxPause();
     }
 
-    private Duration wished() {
-        if (last instanceof Outcome.Waiting waiting) {
+    private Duration requestedPause() {
+        if (lastOutcome instanceof Outcome.Waiting waiting) {
             return waiting.checkAgainAfter();
         }
-        return last instanceof Outcome.Blocked blocked ? blocked.checkAgainAfter() : patience.mostPause();
+        return lastOutcome instanceof Outcome.Blocked blocked ? blocked.checkAgainAfter() : pollLimits.maxPause();
     }
 }

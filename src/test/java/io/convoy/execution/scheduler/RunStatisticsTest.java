@@ -16,26 +16,26 @@ import org.junit.jupiter.api.Test;
 class RunStatisticsTest {
 
     private final RunStatistics figures;
-    private final RunRig.Parts parts;
+    private final RunRig.Factory parts;
 
-    RunStatisticsTest(RunStatistics figures, RunRig.Parts parts) {
+    RunStatisticsTest(RunStatistics figures, RunRig.Factory parts) {
         this.figures = figures;
         this.parts = parts;
     }
 
     @Test
     void pollsAreCountedAlsoWhenTheirRunHasEnded() {
-        RunRig rig = parts.begin(cluster -> RunRig.plan(
+        RunRig rig = parts.startRun(cluster -> RunRig.plan(
                 cluster,
                 List.of(
                         RunRig.step("first", new Gate("first"), Undo.none("Nothing is done.")),
                         RunRig.step("last", new Gate("last"), Undo.none("Nothing is done.")))));
         double before = figures.now().of("polls", "");
 
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.state().isFinal()).isTrue();
         assertThat(figures.now().of("polls", "")).isGreaterThanOrEqualTo(before + 2);
-        rig.end();
+        rig.endAndCheckHistory();
     }
 }

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(PostgresForTests.class)
 class AbandonedFreezeTest {
 
-    private final RunRig.Parts parts;
+    private final RunRig.Factory parts;
     private final RunAbandonment abandonment;
     private final LeaseReconciler reconciler;
     private final FreezeLeases leases;
     private final SchemaFreezes freezes;
 
     AbandonedFreezeTest(
-            RunRig.Parts parts,
+            RunRig.Factory parts,
             RunAbandonment abandonment,
             LeaseReconciler reconciler,
             FreezeLeases leases,
@@ -46,17 +46,17 @@ class AbandonedFreezeTest {
     @Test
     void aRunWithoutAReadablePlanIsAbandonedAndGivesUpItsFreeze() {
         PlannedStep freeze = RunRig.step("freeze", new CassandraStep.FreezeSchema(List.of("old")), Undo.none("None."));
-        RunRig rig = parts.begin(cluster -> RunRig.plan(cluster, List.of(freeze)));
-        rig.scripts.script("freeze-schema", RunRig.waits());
-        rig.advance();
+        RunRig rig = parts.startRun(cluster -> RunRig.plan(cluster, List.of(freeze)));
+        rig.scripts.scriptOutcomes("freeze-schema", RunRig.waitingOutcome());
+        rig.pollOnce();
         Cluster cluster =
-                TestClusters.moving("frozen-" + rig.run.value().toString().substring(0, 8));
+                TestClusters.withTargetDatacenter("frozen-" + rig.run.value().toString().substring(0, 8));
         freezes.requestFreeze(cluster.name(), rig.run, "rebuild");
         reconciler.reconcile(leases, cluster);
         assertThat(freezes.find(cluster.name())).isPresent();
 
         Run abandoned = abandonment.abandon(rig.run, "given up", RunRig.ANN);
-        rig.advance();
+        rig.pollOnce();
 
         reconciler.reconcile(leases, cluster);
         assertThat(freezes.find(cluster.name())).isEmpty();
@@ -64,6 +64,6 @@ class AbandonedFreezeTest {
         assertThat(abandonment.listLeftovers(abandoned))
                 .extracting(Leftover::step)
                 .contains("freeze");
-        rig.end();
+        rig.endAndCheckHistory();
     }
 }

@@ -42,7 +42,7 @@ class OpenPermitsPreconditionTest {
 
     private final RunId run = RunId.random();
     private final Cluster cluster =
-            TestClusters.moving("fake-" + run.value().toString().substring(0, 8));
+            TestClusters.withTargetDatacenter("fake-" + run.value().toString().substring(0, 8));
 
     @Test
     void noNodeLeavesWhileAPermitIsOpen() {

@@ -27,7 +27,7 @@ class JsonMemoryTest {
 
     @Test
     void recordsAreKeptByTheirComponentsAlone() {
-        assertThat(Remembered.again(NOTES, Notes.class)).isEqualTo(NOTES);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(NOTES, Notes.class)).isEqualTo(NOTES);
         assertThat(text(NOTES)).hasValueSatisfying(text -> assertThat(text).doesNotContain("words", "empty"));
     }
 

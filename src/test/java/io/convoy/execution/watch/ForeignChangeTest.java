@@ -2,7 +2,7 @@ package io.convoy.execution.watch;
 
 import static io.convoy.execution.run.RunRig.ANN;
 import static io.convoy.execution.run.RunRig.inTransaction;
-import static io.convoy.execution.run.RunRig.waits;
+import static io.convoy.execution.run.RunRig.waitingOutcome;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
@@ -41,7 +41,7 @@ class ForeignChangeTest {
     private static final Difference SUDDEN = new Difference("keyspace sudden", "new", "none of this name");
     private static final Difference STRANGER = new Difference("node 10.9.9.9", "new in dc_old r1", "no such node");
 
-    private final RunRig.Parts parts;
+    private final RunRig.Factory parts;
     private final DriftStore table;
     private final DriftCheckSettings settings;
     private final FakeChangeProbe probe = new FakeChangeProbe();
@@ -50,7 +50,7 @@ class ForeignChangeTest {
     private DriftLedger changes;
     private DriftDetector look;
 
-    ForeignChangeTest(RunRig.Parts parts, DriftStore table, DriftCheckSettings settings) {
+    ForeignChangeTest(RunRig.Factory parts, DriftStore table, DriftCheckSettings settings) {
         this.parts = parts;
         this.table = table;
         this.settings = settings;
@@ -58,7 +58,7 @@ class ForeignChangeTest {
 
     @BeforeEach
     void begin() {
-        rig = parts.begin(ForeignChangeTest::plan);
+        rig = parts.startRun(ForeignChangeTest::plan);
         changes = new ChangesInTransactions();
         look = new DriftDetector(List.of(probe), changes, rig.inventory, settings, rig.clock);
         taken(rig.clock.instant());
@@ -66,7 +66,7 @@ class ForeignChangeTest {
 
     @AfterEach
     void end() {
-        rig.end();
+        rig.endAndCheckHistory();
     }
 
     @Test
@@ -75,7 +75,7 @@ class ForeignChangeTest {
         look.checkRun(rig.run);
         look.checkRun(rig.run);
 
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.scripts.calls()).isEmpty();
         assertThat(rig.state()).isInstanceOfSatisfying(RunState.NeedsAttention.class, stands -> assertThat(
@@ -83,7 +83,7 @@ class ForeignChangeTest {
                 .isEqualTo("The cluster was changed outside this run: keyspace sudden is new, expected none of this"
                         + " name; node 10.9.9.9 is new in dc_old r1, expected no such node. Change it back and"
                         + " retry, retry to continue with the cluster as it is now, or roll back"));
-        assertThat(rig.acts("cluster.changed")).hasSize(1);
+        assertThat(rig.findAuditEntries("cluster.changed")).hasSize(1);
     }
 
     @Test
@@ -95,7 +95,7 @@ class ForeignChangeTest {
                 .body("items.subject", equalTo(List.of(SUDDEN.subject())))
                 .body("items[0].accepted", equalTo(false));
 
-        rig.ask(runs -> runs.retry(rig.run, ANN));
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
 
         get(changed).then().body("items.accepted", equalTo(List.of(true)));
     }
@@ -109,7 +109,7 @@ class ForeignChangeTest {
         probe.found = List.of(SUDDEN);
         look.checkRun(rig.run);
 
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
     }
@@ -120,7 +120,7 @@ class ForeignChangeTest {
         assertThat(look.findUnacceptedDrift(rig.run)).as("at the first look").containsExactly(SUDDEN);
 
         told(SUDDEN);
-        rig.ask(runs -> runs.retry(rig.run, ANN));
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
         probe.found = List.of(SUDDEN, STRANGER);
 
         assertThat(look.findUnacceptedDrift(rig.run)).containsExactly(STRANGER);
@@ -130,13 +130,13 @@ class ForeignChangeTest {
     void whoeverRetriesAcceptsItWhichIsOnRecordAndItIsNotToldAgain() {
         told(SUDDEN);
 
-        rig.ask(runs -> runs.retry(rig.run, ANN));
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
-        assertThat(rig.acts("cluster.change-accepted")).singleElement().satisfies(entry -> {
+        assertThat(rig.findAuditEntries("cluster.change-accepted")).singleElement().satisfies(entry -> {
             assertThat(entry.act().actor()).isEqualTo(ANN);
             assertThat(entry.act().details()).contains("keyspace sudden is new");
         });
@@ -145,12 +145,12 @@ class ForeignChangeTest {
     @Test
     void anotherChangeThanTheAcceptedOneIsToldByItself() {
         told(SUDDEN);
-        rig.ask(runs -> runs.retry(rig.run, ANN));
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
         probe.found = List.of(SUDDEN, STRANGER);
         look.checkRun(rig.run);
         look.checkRun(rig.run);
 
-        rig.advance();
+        rig.pollOnce();
 
         assertThat(rig.state().reason()).contains("10.9.9.9").doesNotContain("sudden");
     }
@@ -158,24 +158,24 @@ class ForeignChangeTest {
     @Test
     void whoeverPausesAndResumesOrRollsBackHasReadItToo() {
         told(SUDDEN);
-        rig.ask(runs -> runs.pause(rig.run, ANN));
-        rig.ask(runs -> runs.resume(rig.run, ANN));
+        rig.sendCommand(runs -> runs.pause(rig.run, ANN));
+        rig.sendCommand(runs -> runs.resume(rig.run, ANN));
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.advance();
+        rig.pollOnce();
         assertThat(rig.state()).isInstanceOf(RunState.Running.class);
 
         probe.found = List.of(SUDDEN, STRANGER);
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.advance();
-        rig.ask(runs -> runs.rollBack(rig.run, ANN));
+        rig.pollOnce();
+        rig.sendCommand(runs -> runs.rollBack(rig.run, ANN));
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.RolledBack.class);
-        assertThat(rig.acts("cluster.change-accepted")).hasSize(2);
+        assertThat(rig.findAuditEntries("cluster.change-accepted")).hasSize(2);
     }
 
     @Test
@@ -183,24 +183,24 @@ class ForeignChangeTest {
         probe.found = List.of(SUDDEN);
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.ask(runs -> runs.pause(rig.run, ANN));
-        rig.advance();
+        rig.sendCommand(runs -> runs.pause(rig.run, ANN));
+        rig.pollOnce();
         assertThat(rig.state()).isInstanceOf(RunState.Paused.class);
 
-        rig.ask(runs -> runs.resume(rig.run, ANN));
-        rig.advance();
+        rig.sendCommand(runs -> runs.resume(rig.run, ANN));
+        rig.pollOnce();
 
         assertThat(rig.state()).isInstanceOf(RunState.NeedsAttention.class);
-        assertThat(rig.acts("cluster.change-accepted")).isEmpty();
+        assertThat(rig.findAuditEntries("cluster.change-accepted")).isEmpty();
     }
 
     @Test
     void aStepThatCannotBeLeftIsFinishedFirst() {
         changeInTheMidstOfAStepThatCannotBeLeft();
 
-        rig.advance();
+        rig.pollOnce();
         assertThat(rig.state()).isInstanceOf(RunState.Waiting.class);
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.scripts.calls()).endsWith("upgrade-quorum");
         assertThat(rig.state())
@@ -209,9 +209,9 @@ class ForeignChangeTest {
     }
 
     private void changeInTheMidstOfAStepThatCannotBeLeft() {
-        rig.scripts.script("upgrade-quorum", waits(), waits());
-        rig.advance();
-        rig.advance();
+        rig.scripts.scriptOutcomes("upgrade-quorum", waitingOutcome(), waitingOutcome());
+        rig.pollOnce();
+        rig.pollOnce();
         probe.found = List.of(SUDDEN);
         look.checkRun(rig.run);
         look.checkRun(rig.run);
@@ -223,7 +223,7 @@ class ForeignChangeTest {
         probe.found = List.of();
         look.checkRun(rig.run);
 
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
     }
@@ -231,7 +231,7 @@ class ForeignChangeTest {
     @Test
     void aLookDuringWhichTheRunGoesOnSaysNothing() {
         probe.found = List.of(SUDDEN);
-        probe.meanwhile = () -> rig.advance();
+        probe.meanwhile = () -> rig.pollOnce();
         look.checkRun(rig.run);
         look.checkRun(rig.run);
         probe.meanwhile = () -> {};
@@ -248,7 +248,7 @@ class ForeignChangeTest {
         };
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        probe.meanwhile = () -> rig.clock.forward(settings.longest().plusSeconds(1));
+        probe.meanwhile = () -> rig.clock.advance(settings.longest().plusSeconds(1));
         look.checkRun(rig.run);
         look.checkRun(rig.run);
 
@@ -262,15 +262,15 @@ class ForeignChangeTest {
                 inTransaction(() -> changes.findWatchedRun(rig.run)).orElseThrow();
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.advance();
-        rig.ask(runs -> runs.retry(rig.run, ANN));
+        rig.pollOnce();
+        rig.sendCommand(runs -> runs.retry(rig.run, ANN));
 
         changes.recordResult(asSeenByTheOther, probe.found, rig.clock.instant());
         changes.recordResult(asSeenByTheOther, probe.found, rig.clock.instant());
-        rig.drive();
+        rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
-        assertThat(rig.acts("cluster.changed")).hasSize(1);
+        assertThat(rig.findAuditEntries("cluster.changed")).hasSize(1);
     }
 
     @Test
@@ -279,7 +279,7 @@ class ForeignChangeTest {
 
         assertThat(taken(later)).contains(rig.run);
         assertThat(taken(later)).as("another instance, or a round too early").doesNotContain(rig.run);
-        rig.advance();
+        rig.pollOnce();
         assertThat(taken(later.plus(settings.again()))).as("the next step").contains(rig.run);
         assertThat(taken(later.plus(settings.again().multipliedBy(2)))).doesNotContain(rig.run);
         assertThat(taken(later.plus(settings.again()).plus(settings.every()))).contains(rig.run);
@@ -298,7 +298,7 @@ class ForeignChangeTest {
         probe.found = List.of(difference);
         look.checkRun(rig.run);
         look.checkRun(rig.run);
-        rig.advance();
+        rig.pollOnce();
         assertThat(rig.state()).isInstanceOf(RunState.NeedsAttention.class);
     }
 
@@ -329,7 +329,7 @@ class ForeignChangeTest {
         }
 
         @Override
-        public List<Difference> findDrift(Cluster cluster, Position at) {
+        public List<Difference> findDrift(Cluster cluster, Position position) {
             looks++;
             meanwhile.run();
             return found;

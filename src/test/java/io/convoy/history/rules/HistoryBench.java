@@ -25,7 +25,7 @@ class HistoryBench {
 
     @Test
     void aMillionEntries() {
-        Story story = Story.of(PROGRAM).every(Duration.ofMillis(100));
+        AuditHistoryBuilder story = AuditHistoryBuilder.of(PROGRAM).withInterval(Duration.ofMillis(100));
         HistoryCheck check = new HistoryCheck();
         long took = check(check, story);
         int round = 0;
@@ -44,21 +44,21 @@ class HistoryBench {
     }
 
     /** So many clusters that move at the same time, step by step. */
-    private static void tell(Story story, int round) {
+    private static void tell(AuditHistoryBuilder story, int round) {
         List<String> clusters = java.util.stream.IntStream.range(0, AT_ONCE)
                 .mapToObj(number -> "c" + round + "-" + number)
                 .toList();
-        clusters.forEach(cluster -> story.approve(cluster).start(cluster));
+        clusters.forEach(cluster -> story.approvePlan(cluster).startRun(cluster));
         for (int step = 1; step <= STEPS; step++) {
             String name = "step-" + step;
             Map<String, ?> more = Map.of("passesReturn", step == STEPS / 2, "interruptible", step % 2 == 0);
             String end = step == STEPS ? "step.done.last" : "step.done";
-            clusters.forEach(cluster -> story.begin(cluster, name, more).end(end, cluster, name));
+            clusters.forEach(cluster -> story.beginStep(cluster, name, more).endStep(end, cluster, name));
         }
     }
 
-    private static long check(HistoryCheck check, Story story) {
-        List<AuditEntry> told = story.taken();
+    private static long check(HistoryCheck check, AuditHistoryBuilder story) {
+        List<AuditEntry> told = story.drainEntries();
         long began = System.nanoTime();
         told.forEach(check::add);
         return System.nanoTime() - began;

@@ -1,9 +1,9 @@
 package io.convoy.history.rules;
 
-import static io.convoy.history.rules.Plots.BACK;
-import static io.convoy.history.rules.Plots.PASSES;
-import static io.convoy.history.rules.Plots.TWO_WAVES;
-import static io.convoy.history.rules.Story.run;
+import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
+import static io.convoy.history.rules.HistoryFixtures.PASSES_RETURN;
+import static io.convoy.history.rules.HistoryFixtures.TWO_WAVES;
+import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -17,27 +17,27 @@ class HistoryCheckTest {
 
     @Test
     void aHistoryThatKeepsEveryPromiseIsClean() {
-        Story story = Story.of(TWO_WAVES, "a", "b", "c")
-                .say("wave.started", "rest", Map.of())
-                .start("a")
-                .begin("a", "one")
-                .end("step.failed", "a", "one")
-                .begin("a", "one", Map.of("attempt", 2))
-                .say("schema-freeze.requested", "cluster:a", Map.of("run", run("a")))
-                .say("hold.set", "cluster:a", Map.of("reason", "look", "until", ""))
-                .end("step.done", "a", "one")
-                .say("hold.removed", "cluster:a", Map.of())
-                .begin("a", "two", PASSES)
-                .say("schema-freeze.released", "cluster:a", Map.of("run", run("a")))
-                .end("step.done.last", "a", "two")
-                .start("b")
-                .begin("b", "one")
-                .end("step.gave-up", "b", "one")
-                .say("run.rolling_back", "b", Map.of("run", run("b")))
-                .begin("b", "one", BACK)
-                .end("step.undone.last", "b", "one")
-                .later(Duration.ofHours(3))
-                .start("c", "rest", Map.of());
+        AuditHistoryBuilder story = AuditHistoryBuilder.of(TWO_WAVES, "a", "b", "c")
+                .addEntry("wave.started", "rest", Map.of())
+                .startRun("a")
+                .beginStep("a", "one")
+                .endStep("step.failed", "a", "one")
+                .beginStep("a", "one", Map.of("attempt", 2))
+                .addEntry("schema-freeze.requested", "cluster:a", Map.of("run", runIdOf("a")))
+                .addEntry("hold.set", "cluster:a", Map.of("reason", "look", "until", ""))
+                .endStep("step.done", "a", "one")
+                .addEntry("hold.removed", "cluster:a", Map.of())
+                .beginStep("a", "two", PASSES_RETURN)
+                .addEntry("schema-freeze.released", "cluster:a", Map.of("run", runIdOf("a")))
+                .endStep("step.done.last", "a", "two")
+                .startRun("b")
+                .beginStep("b", "one")
+                .endStep("step.gave-up", "b", "one")
+                .addEntry("run.rolling_back", "b", Map.of("run", runIdOf("b")))
+                .beginStep("b", "one", UNDO_STEP)
+                .endStep("step.undone.last", "b", "one")
+                .advanceBy(Duration.ofHours(3))
+                .startRun("c", "rest", Map.of());
 
         HistoryReport report = story.check();
 
@@ -48,7 +48,7 @@ class HistoryCheckTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource({"io.convoy.history.rules.InvalidStartHistories#all", "io.convoy.history.rules.InvalidRunHistories#all"})
-    void aPlantedViolationIsFound(String rule, String words, Story story) {
+    void aPlantedViolationIsFound(String rule, String words, AuditHistoryBuilder story) {
         HistoryReport report = story.check();
 
         assertThat(report.violations()).extracting(Violation::rule).containsOnly(rule);
@@ -58,7 +58,7 @@ class HistoryCheckTest {
     /** The same stories with what makes them right. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.convoy.history.rules.ValidHistories#all")
-    void whatIsAllowedIsNoViolation(String why, Story story) {
+    void whatIsAllowedIsNoViolation(String why, AuditHistoryBuilder story) {
         assertThat(story.check().violations()).isEmpty();
     }
 }

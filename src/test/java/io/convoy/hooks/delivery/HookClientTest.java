@@ -20,7 +20,7 @@ class HookClientTest {
     void theConnectionGoesToTheAddressThatTheRouteHasSeenWhateverTheNameMeansToOthers() {
         InMemoryDnsResolver route = new InMemoryDnsResolver();
         route.add("receiver.invalid", InetAddress.getLoopbackAddress());
-        try (Automation receiver = new Automation(message -> Automation.Answer.of(200))) {
+        try (FakeWebhookReceiver receiver = new FakeWebhookReceiver(message -> FakeWebhookReceiver.Reply.of(200))) {
             String host = "receiver.invalid:" + URI.create(receiver.url()).getPort();
 
             new HookClient(route, Duration.ofMinutes(1)).send(new HttpPost("http://" + host + "/ok"));
@@ -33,7 +33,7 @@ class HookClientTest {
     @ParameterizedTest
     @EnumSource(names = "WEB", mode = EnumSource.Mode.EXCLUDE)
     @Timeout(120)
-    void noReceiverKeepsItWaiting(HostileServer.Manner manner) {
+    void noReceiverKeepsItWaiting(HostileServer.Behaviour manner) {
         HookClient client = new HookClient(new RestrictedDnsResolver(List.of(), true), Duration.ofMillis(300));
         try (HostileServer receiver = new HostileServer(manner)) {
             assertThat(client.send(new HttpPost("http://127.0.0.1:" + receiver.port())))

@@ -8,7 +8,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
-import io.convoy.hooks.delivery.Automation.Answer;
+import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.hooks.delivery.HookReply.Response;
 import io.convoy.hooks.delivery.HookReply.NoResponse;
 import io.convoy.hooks.delivery.HooksConfig.SubscriberConfig;
@@ -43,7 +43,7 @@ class HookPostTest {
                     new ClusterName("orders"), RunId.random(), new StepId("050-cutover"), "forward", "move clients")
             .toEvent();
     private final CountDownLatch silence = new CountDownLatch(1);
-    private final Automation automation = new Automation(this::answer);
+    private final FakeWebhookReceiver automation = new FakeWebhookReceiver(this::answer);
 
     @TempDir
     Path secrets;
@@ -80,27 +80,27 @@ class HookPostTest {
         }
     }
 
-    private Answer answer(Automation.Message message) {
+    private Reply answer(FakeWebhookReceiver.ReceivedRequest message) {
         return switch (message.path()) {
             case "/moved" ->
-                new Answer(307, "", List.of("Location", automation().url() + "/ok"));
-            case "/endless" -> Answer.of(200, "x".repeat(10 * HookClient.MAX_BODY_BYTES));
+                new Reply(307, "", List.of("Location", automation().url() + "/ok"));
+            case "/endless" -> Reply.of(200, "x".repeat(10 * HookClient.MAX_BODY_BYTES));
             case "/silent" -> keepSilent();
-            default -> new Answer(503, "busy", List.of("Retry-After", "7"));
+            default -> new Reply(503, "busy", List.of("Retry-After", "7"));
         };
     }
 
-    private Automation automation() {
+    private FakeWebhookReceiver automation() {
         return automation;
     }
 
-    private Answer keepSilent() {
+    private Reply keepSilent() {
         try {
             silence.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return Answer.of(200);
+        return Reply.of(200);
     }
 
     @AfterEach
@@ -114,7 +114,7 @@ class HookPostTest {
         HookReply reply = post("/ok", Optional.of(keys(OLD, NEW)));
 
         assertThat(reply).isEqualTo(new Response(503, Optional.of("7"), "busy", false));
-        Automation.Message message = automation.received().get(0);
+        FakeWebhookReceiver.ReceivedRequest message = automation.received().get(0);
         assertThat(message.header("webhook-id")).isEqualTo(event.id());
         assertThat(message.header("webhook-timestamp")).isEqualTo("" + NOON.getEpochSecond());
         assertThat(message.header("webhook-signature").split(" "))
@@ -133,7 +133,7 @@ class HookPostTest {
     }
 
     /** What the convention says, in the words of this test: nothing here is the code that signs. */
-    private static String signature(Automation.Message message, byte[] key) throws GeneralSecurityException {
+    private static String signature(FakeWebhookReceiver.ReceivedRequest message, byte[] key) throws GeneralSecurityException {
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(key, "HmacSHA256"));
         String signed = message.header("webhook-id") + "." + message.header("webhook-timestamp") + "." + message.text();

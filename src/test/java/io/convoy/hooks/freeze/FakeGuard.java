@@ -18,35 +18,35 @@ import java.util.concurrent.ConcurrentHashMap;
 @ApplicationScoped
 public class FakeGuard implements SchemaGuard {
 
-    private static final String DROPS = "DropTruncateTableEnabled";
+    private static final String DROP_SETTING = "DropTruncateTableEnabled";
 
-    private final Map<ClusterName, Map<String, String>> drops = new ConcurrentHashMap<>();
-    private final Set<String> down = ConcurrentHashMap.newKeySet();
+    private final Map<ClusterName, Map<String, String>> dropSettings = new ConcurrentHashMap<>();
+    private final Set<String> downNodes = ConcurrentHashMap.newKeySet();
 
     /** Adds a node with the given original guardrail setting. */
-    public void node(ClusterName cluster, String node, boolean dropsAllowed) {
-        nodes(cluster).put(node, String.valueOf(dropsAllowed));
+    public void addNode(ClusterName cluster, String node, boolean dropsAllowed) {
+        settingsByNode(cluster).put(node, String.valueOf(dropsAllowed));
     }
 
-    public void leave(ClusterName cluster, String node) {
-        nodes(cluster).remove(node);
+    public void removeNode(ClusterName cluster, String node) {
+        settingsByNode(cluster).remove(node);
     }
 
-    public void down(String node) {
-        down.add(node);
+    public void markDown(String node) {
+        downNodes.add(node);
     }
 
-    public void up(String node) {
-        down.remove(node);
+    public void markUp(String node) {
+        downNodes.remove(node);
     }
 
     /** Returns whether any node of the cluster allows tables to be dropped. */
-    public boolean dropsPass(ClusterName cluster) {
-        return nodes(cluster).containsValue("true");
+    public boolean allowsDrops(ClusterName cluster) {
+        return settingsByNode(cluster).containsValue("true");
     }
 
-    public String setting(ClusterName cluster, String node) {
-        return nodes(cluster).getOrDefault(node, "gone");
+    public String readSetting(ClusterName cluster, String node) {
+        return settingsByNode(cluster).getOrDefault(node, "gone");
     }
 
     @Override
@@ -56,32 +56,32 @@ public class FakeGuard implements SchemaGuard {
 
     @Override
     public List<NodeGuardrails> enforce(Cluster cluster) {
-        nodes(cluster.name()).replaceAll((node, value) -> down.contains(node) ? value : "false");
+        settingsByNode(cluster.name()).replaceAll((node, value) -> downNodes.contains(node) ? value : "false");
         return readGuardrails(cluster);
     }
 
     @Override
     public List<NodeGuardrails> restore(Cluster cluster, List<GuardrailSetting> originals) {
-        originals.stream().filter(setting -> !down.contains(setting.node())).forEach(setting -> nodes(cluster.name())
+        originals.stream().filter(setting -> !downNodes.contains(setting.node())).forEach(setting -> settingsByNode(cluster.name())
                 .replace(setting.node(), setting.value()));
         return readGuardrails(cluster);
     }
 
     @Override
     public List<NodeGuardrails> readGuardrails(Cluster cluster) {
-        List<NodeGuardrails> seen = new ArrayList<>();
-        new TreeMap<>(nodes(cluster.name())).forEach((node, value) -> seen.add(look(node, value)));
-        return seen;
+        List<NodeGuardrails> guardrails = new ArrayList<>();
+        new TreeMap<>(settingsByNode(cluster.name())).forEach((node, value) -> guardrails.add(readNode(node, value)));
+        return guardrails;
     }
 
-    private NodeGuardrails look(String node, String value) {
-        return down.contains(node)
+    private NodeGuardrails readNode(String node, String value) {
+        return downNodes.contains(node)
                 ? new NodeGuardrails(node, false, List.of(), Optional.of("connection refused"))
                 : new NodeGuardrails(
-                        node, value.equals("false"), List.of(new GuardrailSetting(node, DROPS, value)), Optional.empty());
+                        node, value.equals("false"), List.of(new GuardrailSetting(node, DROP_SETTING, value)), Optional.empty());
     }
 
-    private Map<String, String> nodes(ClusterName cluster) {
-        return drops.computeIfAbsent(cluster, name -> new ConcurrentHashMap<>());
+    private Map<String, String> settingsByNode(ClusterName cluster) {
+        return dropSettings.computeIfAbsent(cluster, name -> new ConcurrentHashMap<>());
     }
 }

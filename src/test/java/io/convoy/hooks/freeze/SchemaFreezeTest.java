@@ -97,17 +97,17 @@ class SchemaFreezeTest {
 
     @BeforeEach
     void threeNodesThatLetDropsPassExceptTheLast() {
-        cluster = TestClusters.moving("fake-" + run.value().toString().substring(0, 8));
+        cluster = TestClusters.withTargetDatacenter("fake-" + run.value().toString().substring(0, 8));
         name = cluster.name();
-        guard.node(name, "10.0.0.1", true);
-        guard.node(name, "10.0.0.2", true);
-        guard.node(name, "10.0.0.3", false);
+        guard.addNode(name, "10.0.0.1", true);
+        guard.addNode(name, "10.0.0.2", true);
+        guard.addNode(name, "10.0.0.3", false);
     }
 
     @AfterEach
     void release() {
         clock.reset();
-        guard.up("10.0.0.2");
+        guard.markUp("10.0.0.2");
 
         freezes.release(cluster, run);
         operatorFreezes.liftFreeze(cluster, OPERATOR);
@@ -118,15 +118,15 @@ class SchemaFreezeTest {
         FreezeProgress frozen = freezes.advance(cluster, run, "rebuild of dc_new");
 
         assertThat(frozen).isInstanceOf(Enforced.class);
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
         assertThat(permissions.permissionFor(name).allowed()).isFalse();
         assertThat(permissions.permissionFor(name).reason()).contains("rebuild of dc_new");
 
         FreezeProgress released = freezes.release(cluster, run);
 
         assertThat(released).isEqualTo(new Released(List.of()));
-        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
-        assertThat(guard.setting(name, "10.0.0.3")).isEqualTo("false");
+        assertThat(guard.readSetting(name, "10.0.0.1")).isEqualTo("true");
+        assertThat(guard.readSetting(name, "10.0.0.3")).isEqualTo("false");
         assertThat(permissions.permissionFor(name)).isEqualTo(SchemaPermission.ALLOWED);
         assertThat(originals.listByCluster(name)).isEmpty();
         assertThat(freezes.release(cluster, run)).isEqualTo(new Released(List.of()));
@@ -139,13 +139,13 @@ class SchemaFreezeTest {
 
         assertThat(freezes.advance(cluster, run, "rebuild"))
                 .isEqualTo(new WaitingForPermits(List.of(returned, forgotten)));
-        assertThat(guard.dropsPass(name)).isTrue();
+        assertThat(guard.allowsDrops(name)).isTrue();
 
         permits.returnPermit(name, returned.id(), JOB);
         permits.returnPermit(name, returned.id(), JOB);
         assertThat(freezes.advance(cluster, run, "rebuild")).isEqualTo(new WaitingForPermits(List.of(forgotten)));
 
-        clock.forward(MINUTE.plusSeconds(1));
+        clock.advance(MINUTE.plusSeconds(1));
         assertThat(freezes.advance(cluster, run, "rebuild")).isInstanceOf(Enforced.class);
     }
 
@@ -176,7 +176,7 @@ class SchemaFreezeTest {
                         Refusal.class, refusal -> assertThat(refusal.kind()).isEqualTo(Refusal.Kind.CONFLICT));
         freezes.release(cluster, other);
 
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
     }
 
     @Test
@@ -186,12 +186,12 @@ class SchemaFreezeTest {
         freezes.enforce(cluster, run);
         freezes.release(cluster, run);
 
-        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
+        assertThat(guard.readSetting(name, "10.0.0.1")).isEqualTo("true");
     }
 
     @Test
     void aFreezeWithAnUnreachableNodeIsNotEnforced() {
-        guard.down("10.0.0.2");
+        guard.markDown("10.0.0.2");
 
         FreezeProgress progress = freezes.advance(cluster, run, "rebuild");
 
@@ -204,29 +204,29 @@ class SchemaFreezeTest {
     @Test
     void aNodeThatRestartsOrJoinsWhileFrozenIsBoundAgainAndGetsItsOwnSettingBack() {
         freezes.advance(cluster, run, "rebuild");
-        guard.node(name, "10.0.0.1", true);
-        guard.node(name, "10.0.1.1", true);
+        guard.addNode(name, "10.0.0.1", true);
+        guard.addNode(name, "10.0.1.1", true);
 
         reconciler.reconcile(freezeLeases, cluster);
 
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
         freezes.release(cluster, run);
-        assertThat(guard.setting(name, "10.0.1.1")).isEqualTo("true");
+        assertThat(guard.readSetting(name, "10.0.1.1")).isEqualTo("true");
     }
 
     @Test
     void aNodeThatWasCutOffAtTheReleaseGetsItsOwnSettingBackLater() {
         freezes.advance(cluster, run, "rebuild");
-        guard.down("10.0.0.2");
+        guard.markDown("10.0.0.2");
         assertThat(freezes.release(cluster, run))
                 .isInstanceOfSatisfying(Released.class, released -> assertThat(released.unreachableNodes())
                         .hasSize(1));
         assertThat(originals.listClustersWithLeftovers()).contains(name);
 
-        guard.up("10.0.0.2");
+        guard.markUp("10.0.0.2");
         keeper.restoreLeftoverNodes(cluster);
 
-        assertThat(guard.setting(name, "10.0.0.2")).isEqualTo("true");
+        assertThat(guard.readSetting(name, "10.0.0.2")).isEqualTo("true");
         assertThat(originals.listClustersWithLeftovers()).doesNotContain(name);
     }
 
@@ -238,12 +238,12 @@ class SchemaFreezeTest {
         reconciler.reconcile(freezeLeases, cluster);
 
         assertThat(freezes.find(name)).isEmpty();
-        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
+        assertThat(guard.readSetting(name, "10.0.0.1")).isEqualTo("true");
     }
 
     @Test
     void aFreezeWhoseStepWasOverriddenIsEnforcedOnTheNodesThatAnswer() {
-        guard.down("10.0.0.2");
+        guard.markDown("10.0.0.2");
         freezes.requestFreeze(name, run, "rebuild");
 
         ChangePlan plan = RunRig.plan(
@@ -258,7 +258,7 @@ class SchemaFreezeTest {
                         Optional.of(new LeaseHolders.Holder(new RunState.Running(1), Optional.of(pastFreezeStep))))
                 .reconcile(freezeLeases, cluster);
 
-        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("false");
+        assertThat(guard.readSetting(name, "10.0.0.1")).isEqualTo("false");
     }
 
     @Test
@@ -266,18 +266,18 @@ class SchemaFreezeTest {
         Permit permit = permits.grant(name, MINUTE, "drop staging tables", JOB);
 
         assertThat(freezeForAnHour().enforcedAt()).isEmpty();
-        assertThat(guard.dropsPass(name)).isTrue();
+        assertThat(guard.allowsDrops(name)).isTrue();
         assertThatThrownBy(() -> permits.renew(name, permit.id(), MINUTE, JOB)).hasMessageContaining("disk swap");
 
         permits.returnPermit(name, permit.id(), JOB);
         operatorFreezes.reconcileIfIdle(cluster);
         assertThat(operatorFreezes.find(name).orElseThrow().enforcedAt()).isPresent();
-        guard.node(name, "10.0.0.1", true);
+        guard.addNode(name, "10.0.0.1", true);
         operatorFreezes.reconcileIfIdle(cluster);
         keeper.restoreLeftoverNodes(cluster);
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
 
-        clock.forward(Duration.ofMinutes(61));
+        clock.advance(Duration.ofMinutes(61));
         assertThat(permissions.permissionFor(name).allowed())
                 .as("the nodes still refuse drops")
                 .isFalse();
@@ -292,7 +292,7 @@ class SchemaFreezeTest {
         assertThat(permissions.permissionFor(name).reason()).contains("rebuild", "disk swap");
 
         assertThat(freezes.release(cluster, run).isComplete()).isTrue();
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
 
         assertThat(operatorFreezes.liftFreeze(cluster, OPERATOR)).isTrue();
         assertOriginalSettings();
@@ -304,7 +304,7 @@ class SchemaFreezeTest {
         assertThat(freezes.advance(cluster, run, "rebuild")).isInstanceOf(Enforced.class);
 
         operatorFreezes.liftFreeze(cluster, OPERATOR);
-        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(guard.allowsDrops(name)).isFalse();
         assertThat(permissions.permissionFor(name).allowed()).isFalse();
 
         freezes.release(cluster, run);
@@ -316,8 +316,8 @@ class SchemaFreezeTest {
     }
 
     private void assertOriginalSettings() {
-        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
-        assertThat(guard.setting(name, "10.0.0.3")).isEqualTo("false");
+        assertThat(guard.readSetting(name, "10.0.0.1")).isEqualTo("true");
+        assertThat(guard.readSetting(name, "10.0.0.3")).isEqualTo("false");
         assertThat(permissions.permissionFor(name)).isEqualTo(SchemaPermission.ALLOWED);
         assertThat(originals.listByCluster(name)).isEmpty();
     }
@@ -357,7 +357,7 @@ class SchemaFreezeTest {
         assertThat(granted).allSatisfy(permit -> assertThat(permit.grantedAt()).isBeforeOrEqualTo(acknowledged));
         assertThat(open).containsExactlyInAnyOrderElementsOf(granted);
         assertThat(early).isInstanceOf(WaitingForPermits.class);
-        assertThat(guard.dropsPass(name)).isTrue();
+        assertThat(guard.allowsDrops(name)).isTrue();
         granted.forEach(permit -> permits.returnPermit(name, permit.id(), JOB));
         assertThat(freezes.enforce(cluster, run)).isInstanceOf(Enforced.class);
     }

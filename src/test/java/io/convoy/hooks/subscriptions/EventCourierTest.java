@@ -12,8 +12,8 @@ import io.convoy.base.Actor;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.hooks.delivery.WebhookAnswerParser;
-import io.convoy.hooks.delivery.Automation;
-import io.convoy.hooks.delivery.Automation.Answer;
+import io.convoy.hooks.delivery.FakeWebhookReceiver;
+import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.hooks.delivery.Delivery;
 import io.convoy.hooks.delivery.DeliveryStore;
 import io.convoy.hooks.delivery.HookDeliverer;
@@ -75,7 +75,7 @@ class EventCourierTest {
     private final String cluster = "told-" + UUID.randomUUID();
     private final RunId run = RunId.random();
     private volatile int status = 200;
-    private final Automation automation = new Automation(message -> Answer.of(status));
+    private final FakeWebhookReceiver automation = new FakeWebhookReceiver(message -> Reply.of(status));
     private HookSubscription subscription;
 
     @BeforeEach
@@ -141,7 +141,7 @@ class EventCourierTest {
         assertThat(behind.reason()).isEqualTo("it answered 500");
 
         status = 202;
-        clock.forward(RedeliveryPolicy.INITIAL_DELAY.plusMillis(1));
+        clock.advance(RedeliveryPolicy.INITIAL_DELAY.plusMillis(1));
         courier.deliverDueEvents(subscription);
 
         assertThat(types()).containsExactly("io.convoy.run.started", "io.convoy.run.started", "io.convoy.wave.paused");
@@ -159,7 +159,7 @@ class EventCourierTest {
         courier.deliverDueEvents(subscription);
         assertThat(received()).as("the other may still be at it").hasSize(1);
 
-        clock.forward(Duration.ofMinutes(1));
+        clock.advance(Duration.ofMinutes(1));
         courier.deliverDueEvents(subscription);
 
         assertThat(received()).hasSize(2);
@@ -212,7 +212,7 @@ class EventCourierTest {
     }
 
     /** But for what other tests may have left behind in the audit log. */
-    private List<Automation.Message> received() {
+    private List<FakeWebhookReceiver.ReceivedRequest> received() {
         return automation.received().stream()
                 .filter(message -> json(message).path("subject").asText().equals(cluster))
                 .toList();
@@ -228,7 +228,7 @@ class EventCourierTest {
         return received().get(index).header("webhook-id");
     }
 
-    private static JsonNode json(Automation.Message message) {
+    private static JsonNode json(FakeWebhookReceiver.ReceivedRequest message) {
         try {
             return new ObjectMapper().readTree(message.text());
         } catch (IOException e) {

@@ -8,18 +8,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 @ApplicationScoped
 public class FakeSubscriptions implements SubscriptionSource {
 
-    private final List<HookSubscription> standing = new CopyOnWriteArrayList<>();
+    private final List<HookSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
     public void add(HookSubscription subscription) {
-        standing.add(subscription);
+        subscriptions.add(subscription);
     }
 
-    public void endAll() {
-        standing.clear();
+    public void removeAll() {
+        subscriptions.clear();
     }
 
     @Override
     public List<HookSubscription> listActive() {
-        return List.copyOf(standing);
+        return List.copyOf(subscriptions);
     }
 }

@@ -22,7 +22,7 @@ class CsvMistakesTest {
 
     @Test
     void theFileWithoutMistakesIsRead() {
-        Fleet fleet = TestFiles.fleet(RIGHT, ImportFormat.CSV);
+        Fleet fleet = TestFiles.parseFleet(RIGHT, ImportFormat.CSV);
 
         assertThat(fleet.name()).isEqualTo("default");
         assertThat(fleet.clusters()).hasSize(2);
@@ -39,7 +39,7 @@ class CsvMistakesTest {
                         .replace("node_size", "Node Size")
                         .replace("cluster;kind", "CLUSTER;Kind");
 
-        assertThat(TestFiles.fleet(spreadsheet, ImportFormat.CSV)).isEqualTo(TestFiles.fleet(RIGHT, ImportFormat.CSV));
+        assertThat(TestFiles.parseFleet(spreadsheet, ImportFormat.CSV)).isEqualTo(TestFiles.parseFleet(RIGHT, ImportFormat.CSV));
     }
 
     @Test
@@ -52,15 +52,15 @@ class CsvMistakesTest {
             }
         });
 
-        assertThat(TestFiles.fleet(turned.toString(), ImportFormat.CSV))
-                .isEqualTo(TestFiles.fleet(RIGHT, ImportFormat.CSV));
+        assertThat(TestFiles.parseFleet(turned.toString(), ImportFormat.CSV))
+                .isEqualTo(TestFiles.parseFleet(RIGHT, ImportFormat.CSV));
     }
 
     @Test
     void quotedCellsHoldSeparatorsQuotesAndLineBreaks() {
         String quoted = RIGHT.replace(",acme", ",\"acme, \"\"the\nfirst\"\"\"");
 
-        assertThat(TestFiles.fleet(quoted, ImportFormat.CSV).clusters().get(0).labels())
+        assertThat(TestFiles.parseFleet(quoted, ImportFormat.CSV).clusters().get(0).labels())
                 .containsEntry("customer", "acme, \"the\nfirst\"");
     }
 
@@ -68,7 +68,7 @@ class CsvMistakesTest {
     void linesAreCountedThroughQuotedLineBreaks() {
         String wrong = RIGHT.replace(",acme", ",\"acme\nfirst\"").replace("kafka", "kafkaesque");
 
-        assertThat(TestFiles.problems(wrong, ImportFormat.CSV))
+        assertThat(TestFiles.listProblems(wrong, ImportFormat.CSV))
                 .containsExactly("5:2 /2/kind 'kafkaesque' is not a kind of cluster: write one of cassandra, kafka");
     }
 
@@ -125,7 +125,7 @@ class CsvMistakesTest {
                 c1,cassandra,4.1.10,fra1,aws,eu-central-1,a,3,2,staging,gold,bob,x
                 """;
 
-        assertThat(TestFiles.problems(table, ImportFormat.CSV))
+        assertThat(TestFiles.listProblems(table, ImportFormat.CSV))
                 .hasSize(3)
                 .noneMatch(problem -> problem.contains("Owner"))
                 .allMatch(problem -> problem.contains("did you mean"))
@@ -134,13 +134,13 @@ class CsvMistakesTest {
                 .replace("Env", "environment")
                 .replace("Teir", "tier")
                 .replace("Owner", "team");
-        assertThat(TestFiles.fleet(meant, ImportFormat.CSV).clusters().get(0).labels())
+        assertThat(TestFiles.parseFleet(meant, ImportFormat.CSV).clusters().get(0).labels())
                 .isEqualTo(Map.of("Data-Size (TB)", "2", "stage", "x"));
     }
 
     @Test
     void aRowForEachHostNamesTheNodes() {
-        Cluster cluster = TestFiles.fleet("""
+        Cluster cluster = TestFiles.parseFleet("""
                         host,cluster,kind,version,datacenter,provider,region,rack,ip,instance_type,nodes,serial
                         cass-1,orders,cassandra,4.1.10,fra1,aws,eu-central-1,a,10.2.0.1,r6g.xlarge,1,4711
                         cass-2,orders,cassandra,4.1.10,fra1,aws,eu-central-1,b,10.2.0.2,r6g.xlarge,1,4712
@@ -203,13 +203,13 @@ class CsvMistakesTest {
 
     @Test
     void aHeaderAloneDescribesNoCluster() {
-        assertThat(TestFiles.problems(RIGHT.lines().findFirst().orElseThrow(), ImportFormat.CSV))
+        assertThat(TestFiles.listProblems(RIGHT.lines().findFirst().orElseThrow(), ImportFormat.CSV))
                 .containsExactly("1:1  There is a header and no row: no cluster is described");
     }
 
     private static void expect(String right, String wrong, String... problems) {
         assertThat(RIGHT).contains(right);
-        assertThat(TestFiles.problems(RIGHT.replace(right, wrong), ImportFormat.CSV))
+        assertThat(TestFiles.listProblems(RIGHT.replace(right, wrong), ImportFormat.CSV))
                 .containsExactly(problems);
     }
 }

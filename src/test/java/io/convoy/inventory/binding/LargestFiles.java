@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 final class LargestFiles {
 
     /** The name of the one file that must be accepted despite its size. */
-    static final String FLEET = "ten thousand clusters";
+    static final String VALID_FLEET = "ten thousand clusters";
 
-    private static final int LONGEST = 16 << 20;
-    private static final Pattern SHARED = Pattern.compile("(?<=sharedWith: \\[)[^]]+");
-    private static final String HEAD = "apiVersion: convoy/v1\nkind: Inventory\nfleet: x\n";
+    private static final int MAX_FILE_BYTES = 16 << 20;
+    private static final Pattern SHARED_WITH_NAMES = Pattern.compile("(?<=sharedWith: \\[)[^]]+");
+    private static final String HEADER = "apiVersion: convoy/v1\nkind: Inventory\nfleet: x\n";
 
     private LargestFiles() {}
 
@@ -32,43 +32,43 @@ final class LargestFiles {
      * Returns a generator for each file, keyed by its name. Most files consist of a prefix, a repeated part and a
      * suffix.
      */
-    private static Map<String, Supplier<String>> files() {
+    private static Map<String, Supplier<String>> generateFiles() {
         Map<String, Supplier<String>> files = new LinkedHashMap<>();
-        files.put(FLEET, LargestFiles::fleet);
-        files.put("a list of letters", () -> filled(HEAD + "clusters: [", "x,", "x]"));
-        files.put("lists in lists", () -> filled(HEAD + "clusters: [", "[],", "x]"));
-        files.put("mappings", () -> filled(HEAD + "clusters: [", "{},", "x]"));
-        files.put("JSON", () -> filled("{\"apiVersion\": \"convoy/v1\", \"clusters\": [", "1,", "1]}"));
-        files.put("JSON of another tool", () -> filled("[", "{\"a\":1},", "1]"));
-        files.put("documents", () -> filled("", "---\na: b\n", ""));
-        files.put("a table of many cells", () -> filled("cluster,kind,version,host\n", "a,b,c,d\n", ""));
-        files.put("a row of many cells", () -> filled("cluster,kind,version,host\n", "a,", "b\n"));
-        files.put("hosts of Ansible", () -> filled("[kafka]\n", "a\n", ""));
-        files.put("what nodetool prints", () -> filled("Datacenter: a\nStatus=Up/Down\n", "UN  a  1 KiB  1  r\n", ""));
-        files.put("brokers", () -> filled("", "broker.id=1\n", ""));
-        files.put("racks times nodes", () -> filled(HEAD + "clusters:\n", "", "") + racks());
+        files.put(VALID_FLEET, LargestFiles::largeFleet);
+        files.put("a list of letters", () -> repeatToMaxSize(HEADER + "clusters: [", "x,", "x]"));
+        files.put("lists in lists", () -> repeatToMaxSize(HEADER + "clusters: [", "[],", "x]"));
+        files.put("mappings", () -> repeatToMaxSize(HEADER + "clusters: [", "{},", "x]"));
+        files.put("JSON", () -> repeatToMaxSize("{\"apiVersion\": \"convoy/v1\", \"clusters\": [", "1,", "1]}"));
+        files.put("JSON of another tool", () -> repeatToMaxSize("[", "{\"a\":1},", "1]"));
+        files.put("documents", () -> repeatToMaxSize("", "---\na: b\n", ""));
+        files.put("a table of many cells", () -> repeatToMaxSize("cluster,kind,version,host\n", "a,b,c,d\n", ""));
+        files.put("a row of many cells", () -> repeatToMaxSize("cluster,kind,version,host\n", "a,", "b\n"));
+        files.put("hosts of Ansible", () -> repeatToMaxSize("[kafka]\n", "a\n", ""));
+        files.put("what nodetool prints", () -> repeatToMaxSize("Datacenter: a\nStatus=Up/Down\n", "UN  a  1 KiB  1  r\n", ""));
+        files.put("brokers", () -> repeatToMaxSize("", "broker.id=1\n", ""));
+        files.put("racks times nodes", () -> repeatToMaxSize(HEADER + "clusters:\n", "", "") + clustersWithHugeRacks());
         return files;
     }
 
     /** Returns the fleet of 2023, repeated 48 times with different cluster names. */
-    private static String fleet() {
-        String one = Fleet2023.yaml();
-        int clusters = one.indexOf("\n  - name: ");
-        StringBuilder all = new StringBuilder(one.substring(0, clusters));
+    private static String largeFleet() {
+        String original = Fleet2023.yaml();
+        int clustersStart = original.indexOf("\n  - name: ");
+        StringBuilder yaml = new StringBuilder(original.substring(0, clustersStart));
         for (int copy = 0; copy < 48; copy++) {
             String prefix = "c" + copy + "-";
-            all.append(SHARED.matcher(one.substring(clusters).replace("\n  - name: ", "\n  - name: " + prefix))
+            yaml.append(SHARED_WITH_NAMES.matcher(original.substring(clustersStart).replace("\n  - name: ", "\n  - name: " + prefix))
                     .replaceAll(names -> prefix + names.group().replace(", ", ", " + prefix)));
         }
-        return all.toString();
+        return yaml.toString();
     }
 
-    private static String filled(String begin, String part, String end) {
-        int times = part.isEmpty() ? 0 : (LONGEST - begin.length() - end.length()) / part.length();
-        return begin + part.repeat(times) + end;
+    private static String repeatToMaxSize(String prefix, String part, String suffix) {
+        int repetitions = part.isEmpty() ? 0 : (MAX_FILE_BYTES - prefix.length() - suffix.length()) / part.length();
+        return prefix + part.repeat(repetitions) + suffix;
     }
 
-    private static String racks() {
+    private static String clustersWithHugeRacks() {
         StringBuilder clusters = new StringBuilder();
         for (int i = 0; i < 24; i++) {
             clusters.append(
@@ -79,17 +79,17 @@ final class LargestFiles {
     }
 
     @SuppressWarnings("SystemOut")
-    public static void main(String[] megabytesOfOthers) {
-        byte[][] others = new byte[Integer.parseInt(megabytesOfOthers[0])][1 << 20];
-        files().forEach((name, file) ->
-                System.out.println(name + ": " + outcome(file.get().getBytes(UTF_8))));
-        System.out.println("The others still have " + others.length + " MiB");
+    public static void main(String[] ballastMebibytes) {
+        byte[][] ballast = new byte[Integer.parseInt(ballastMebibytes[0])][1 << 20];
+        generateFiles().forEach((name, file) ->
+                System.out.println(name + ": " + describeImport(file.get().getBytes(UTF_8))));
+        System.out.println("The others still have " + ballast.length + " MiB");
     }
 
-    private static String outcome(byte[] file) {
+    private static String describeImport(byte[] file) {
         ImportSources sources = new ImportSources(List.of(new SourceFile("", file)), Optional.empty(), Optional.empty());
         try {
-            return InventoryExport.toYaml(new InventoryReader(new ByteSize(LONGEST))
+            return InventoryExport.toYaml(new InventoryReader(new ByteSize(MAX_FILE_BYTES))
                                     .readWithReport(sources, "x")
                                     .fleet())
                             .length()

@@ -31,7 +31,7 @@ class MemoryOfFilesIT {
 
         assertThat(reader.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(said)
-                .containsPattern(LargestFiles.FLEET + ": \\d+ letters")
+                .containsPattern(LargestFiles.VALID_FLEET + ": \\d+ letters")
                 .doesNotContain("OutOfMemory")
                 .endsWith("The others still have " + OTHERS + " MiB\n");
         assertThat(reader.exitValue()).isZero();

@@ -69,7 +69,7 @@ class ProvisioningBinderTest {
     }
 
     private static Provisioning read(String kind, String settings) {
-        return Provisioning.of(Inventories.readCluster("""
+        return Provisioning.of(InventorySnippets.readCluster("""
                 kind: %s
                 version: "4.1"
                 datacenters: [{name: old, racks: [{name: a, nodes: 3}]}]

@@ -46,7 +46,7 @@ class SourcesOfPeopleTest {
     }
 
     static Stream<Example> examples() {
-        return Stream.of(TestFiles.resource("sources.txt").split("(?m)^=== ", -1))
+        return Stream.of(TestFiles.readResource("sources.txt").split("(?m)^=== ", -1))
                 .filter(text -> !text.isBlank())
                 .map(Example::of);
     }

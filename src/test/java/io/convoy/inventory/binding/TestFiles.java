@@ -21,7 +21,7 @@ public final class TestFiles {
 
     private TestFiles() {}
 
-    public static String resource(String name) {
+    public static String readResource(String name) {
         try (InputStream stream = Objects.requireNonNull(TestFiles.class.getResourceAsStream(name), name)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -29,23 +29,23 @@ public final class TestFiles {
         }
     }
 
-    public static Fleet fleet(String text, ImportFormat format) {
+    public static Fleet parseFleet(String text, ImportFormat format) {
         return READER.readFleet(text.getBytes(StandardCharsets.UTF_8), format, Fleet.DEFAULT_NAME);
     }
 
     /** Returns the file's problems as {@code line:column pointer message}. The list is empty if the file is valid. */
-    public static List<String> problems(String text, ImportFormat format) {
-        return problems(text.getBytes(StandardCharsets.UTF_8), format);
+    public static List<String> listProblems(String text, ImportFormat format) {
+        return listProblems(text.getBytes(StandardCharsets.UTF_8), format);
     }
 
-    public static List<String> problems(byte[] file, ImportFormat format) {
+    public static List<String> listProblems(byte[] file, ImportFormat format) {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> READER.readFleet(file, format, Fleet.DEFAULT_NAME));
         return refusal == null
                 ? List.of()
-                : refusal.problems().stream().map(TestFiles::spelled).toList();
+                : refusal.problems().stream().map(TestFiles::formatProblem).toList();
     }
 
-    private static String spelled(Problem problem) {
+    private static String formatProblem(Problem problem) {
         return problem.line() + ":" + problem.column() + " " + problem.pointer() + " " + problem.message();
     }
 }

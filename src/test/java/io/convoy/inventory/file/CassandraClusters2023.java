@@ -44,7 +44,7 @@ final class CassandraClusters2023 {
 
     private static final List<String> PURPOSES = List.of("", "-history");
 
-    private static final List<Integer> NODES_OF_A_DATACENTER = List.of(6, 12, 9, 15, 6, 24, 18, 9, 12, 30);
+    private static final List<Integer> DATACENTER_SIZES = List.of(6, 12, 9, 15, 6, 24, 18, 9, 12, 30);
 
     private static final List<String> AWS_SIZES = List.of(
             "i3.2xlarge",
@@ -66,47 +66,47 @@ final class CassandraClusters2023 {
 
     private CassandraClusters2023() {}
 
-    static List<Map<String, Object>> clusters(String suffix) {
+    static List<Map<String, Object>> buildClusters(String suffix) {
         List<Map<String, Object>> clusters = new ArrayList<>();
         int nodesLeft = NODES;
-        int last = TEAMS.size() * PURPOSES.size() - 1;
-        for (int i = 0; i <= last; i++) {
+        int lastIndex = TEAMS.size() * PURPOSES.size() - 1;
+        for (int i = 0; i <= lastIndex; i++) {
             // Every fifth cluster spans two regions. The last cluster gets the remaining nodes.
             int datacenters = i % 5 == 4 ? 2 : 1;
-            int nodes = i == last ? nodesLeft : datacenters * NODES_OF_A_DATACENTER.get(i % 10);
+            int nodes = i == lastIndex ? nodesLeft : datacenters * DATACENTER_SIZES.get(i % 10);
             nodesLeft -= nodes;
-            clusters.add(cluster(i, suffix, datacenters, nodes));
+            clusters.add(buildCluster(i, suffix, datacenters, nodes));
         }
         return clusters;
     }
 
-    private static Map<String, Object> cluster(int index, String suffix, int datacenters, int nodes) {
+    private static Map<String, Object> buildCluster(int index, String suffix, int datacenters, int nodes) {
         String team = TEAMS.get(index / PURPOSES.size());
         String name = team + PURPOSES.get(index % PURPOSES.size()) + suffix;
         Map<String, Object> cluster = new LinkedHashMap<>();
         cluster.put("name", name);
         cluster.put("kind", "cassandra");
-        put(cluster, "version", VERSIONS.get(index % VERSIONS.size()), "4.1.10");
-        put(cluster, "environment", index % 9 == 8 ? "staging" : "production", "production");
-        put(cluster, "tier", List.of("gold", "silver", "silver", "bronze").get(index % 4), "silver");
+        putUnlessInherited(cluster, "version", VERSIONS.get(index % VERSIONS.size()), "4.1.10");
+        putUnlessInherited(cluster, "environment", index % 9 == 8 ? "staging" : "production", "production");
+        putUnlessInherited(cluster, "tier", List.of("gold", "silver", "silver", "bronze").get(index % 4), "silver");
         cluster.put("owner", owner(team));
         cluster.put("dataSize", nodes * (250 + index % 7 * 130) + "GiB");
-        List<Object> present = new ArrayList<>();
-        List<Object> planned = new ArrayList<>();
+        List<Object> sourceDatacenters = new ArrayList<>();
+        List<Object> targetDatacenters = new ArrayList<>();
         for (int i = 0; i < datacenters; i++) {
-            Place2023 place = Place2023.of(index + 2 * i);
-            int here = nodes / datacenters + (i < nodes % datacenters ? 1 : 0);
-            present.add(place.datacenter(place.brief, 3, here, size(place, index)));
-            planned.add(place.replacement(place.brief, 3, here, place.isAws() ? "im4gn.2xlarge" : "n2-highmem-8"));
+            Region2023 region = Region2023.of(index + 2 * i);
+            int nodeCount = nodes / datacenters + (i < nodes % datacenters ? 1 : 0);
+            sourceDatacenters.add(region.sourceDatacenter(region.shortName, 3, nodeCount, nodeSize(region, index)));
+            targetDatacenters.add(region.targetDatacenter(region.shortName, 3, nodeCount, region.isAws() ? "im4gn.2xlarge" : "n2-highmem-8"));
         }
-        cluster.put("datacenters", present);
+        cluster.put("datacenters", sourceDatacenters);
         cluster.put("access", access(name));
-        cluster.put("target", target(planned));
+        cluster.put("target", target(targetDatacenters));
         return cluster;
     }
 
-    private static String size(Place2023 place, int index) {
-        List<String> sizes = place.isAws() ? AWS_SIZES : GCP_SIZES;
+    private static String nodeSize(Region2023 region, int index) {
+        List<String> sizes = region.isAws() ? AWS_SIZES : GCP_SIZES;
         return sizes.get(index / 3 % sizes.size());
     }
 
@@ -124,15 +124,15 @@ final class CassandraClusters2023 {
         return access;
     }
 
-    private static Map<String, Object> target(List<Object> planned) {
+    private static Map<String, Object> target(List<Object> targetDatacenters) {
         Map<String, Object> target = new LinkedHashMap<>();
         target.put("strategy", "cassandra-add-datacenter");
-        target.put("datacenters", planned);
+        target.put("datacenters", targetDatacenters);
         return target;
     }
 
     /** Sets the key only if its value differs from the inventory's default. */
-    static void put(Map<String, Object> cluster, String key, String value, String inherited) {
+    static void putUnlessInherited(Map<String, Object> cluster, String key, String value, String inherited) {
         if (!value.equals(inherited)) {
             cluster.put(key, value);
         }

@@ -31,13 +31,13 @@ class FileLimitsTest {
     @ParameterizedTest
     @EnumSource(ImportFormat.class)
     void anEmptyFileIsAProblem(ImportFormat format) {
-        assertThat(TestFiles.problems("", format)).containsExactly("1:1  The file is empty");
-        assertThat(TestFiles.problems("\uFEFF \n", format)).containsExactly("1:1  The file is empty");
+        assertThat(TestFiles.listProblems("", format)).containsExactly("1:1  The file is empty");
+        assertThat(TestFiles.listProblems("\uFEFF \n", format)).containsExactly("1:1  The file is empty");
     }
 
     @Test
     void aFileOfCommentsIsEmpty() {
-        assertThat(TestFiles.problems("# nothing\n", ImportFormat.YAML))
+        assertThat(TestFiles.listProblems("# nothing\n", ImportFormat.YAML))
                 .containsExactly("1:1  The file holds comments only: it is empty");
     }
 
@@ -48,13 +48,13 @@ class FileLimitsTest {
     void bytesThatAreNotUtf8AreNamedByTheirPlace(ImportFormat format) {
         byte[] latin1 = "fleet: acme\nowner: M\u00fcller\n".getBytes(StandardCharsets.ISO_8859_1);
 
-        assertThat(TestFiles.problems(latin1, format))
+        assertThat(TestFiles.listProblems(latin1, format))
                 .containsExactly("2:9  The file is not UTF-8 from here on: save it in the encoding UTF-8");
     }
 
     @Test
     void aByteOrderMarkIsReadOver() {
-        assertThat(TestFiles.problems("\uFEFF" + TestFiles.resource("right.yaml"), ImportFormat.YAML))
+        assertThat(TestFiles.listProblems("\uFEFF" + TestFiles.readResource("right.yaml"), ImportFormat.YAML))
                 .isEmpty();
     }
 
@@ -62,12 +62,12 @@ class FileLimitsTest {
     void depthWithoutEndIsRefused() {
         String deep = "[".repeat(200_000);
 
-        assertThat(TestFiles.problems(deep, ImportFormat.YAML))
+        assertThat(TestFiles.listProblems(deep, ImportFormat.YAML))
                 .singleElement()
                 .asString()
                 .startsWith("1:31 /0/0/0")
                 .endsWith("Nested deeper than 30 levels, which an inventory never is");
-        assertThat(TestFiles.problems(deep, ImportFormat.JSON))
+        assertThat(TestFiles.listProblems(deep, ImportFormat.JSON))
                 .singleElement()
                 .asString()
                 .startsWith("1:31 /0/0/0");
@@ -80,7 +80,7 @@ class FileLimitsTest {
             bomb.append("a%1$d: &a%1$d [*a%2$d, *a%2$d, *a%2$d, *a%2$d]\n".formatted(i, i - 1));
         }
 
-        List<String> problems = TestFiles.problems(bomb.toString(), ImportFormat.YAML);
+        List<String> problems = TestFiles.listProblems(bomb.toString(), ImportFormat.YAML);
 
         assertThat(problems).contains("2:10  '*a0' is an alias: write the value out, or put it into 'defaults'");
         assertThat(problems).hasSize(60 + 59 * 4);
@@ -90,6 +90,6 @@ class FileLimitsTest {
     void aFileFullOfMistakesGetsAnAnswerThatEnds() {
         String file = "apiVersion: convoy/v1\nkind: Inventory\nfleet: acme\nclusters:\n" + "  - {x: 1}\n".repeat(5000);
 
-        assertThat(TestFiles.problems(file, ImportFormat.YAML)).hasSize(ProblemCollector.MAX_LISTED);
+        assertThat(TestFiles.listProblems(file, ImportFormat.YAML)).hasSize(ProblemCollector.MAX_LISTED);
     }
 }

@@ -45,8 +45,8 @@ public final class Fleet2023 {
         List<Object> clusters = new ArrayList<>();
         for (int copy = 1; copy <= copies; copy++) {
             String suffix = copy == 1 ? "" : "-" + copy;
-            clusters.addAll(CassandraClusters2023.clusters(suffix));
-            clusters.addAll(KafkaClusters2023.clusters(suffix));
+            clusters.addAll(CassandraClusters2023.buildClusters(suffix));
+            clusters.addAll(KafkaClusters2023.buildClusters(suffix));
         }
         tree.put("clusters", clusters);
         return HEADING + YamlWriter.write(tree);

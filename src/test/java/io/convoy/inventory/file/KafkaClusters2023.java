@@ -38,7 +38,7 @@ final class KafkaClusters2023 {
     private static final List<String> STREAMS =
             List.of("events", "commands", "changes", "metrics", "logs", "audit", "retries");
 
-    private static final List<Integer> BROKERS = List.of(3, 6, 6, 9, 4, 12, 6, 3, 9, 6, 8);
+    private static final List<Integer> BROKER_COUNTS = List.of(3, 6, 6, 9, 4, 12, 6, 3, 9, 6, 8);
 
     private static final List<String> AWS_SIZES = List.of(
             "m5.large",
@@ -69,47 +69,47 @@ final class KafkaClusters2023 {
 
     private KafkaClusters2023() {}
 
-    static List<Map<String, Object>> clusters(String suffix) {
+    static List<Map<String, Object>> buildClusters(String suffix) {
         List<Map<String, Object>> clusters = new ArrayList<>();
         int nodesLeft = NODES;
-        int last = TEAMS.size() * STREAMS.size() - 1;
-        for (int i = 0; i <= last; i++) {
-            int nodes = i == last ? nodesLeft : BROKERS.get(i % BROKERS.size());
+        int lastIndex = TEAMS.size() * STREAMS.size() - 1;
+        for (int i = 0; i <= lastIndex; i++) {
+            int nodes = i == lastIndex ? nodesLeft : BROKER_COUNTS.get(i % BROKER_COUNTS.size());
             nodesLeft -= nodes;
-            clusters.add(cluster(i, suffix, nodes));
+            clusters.add(buildCluster(i, suffix, nodes));
         }
         return clusters;
     }
 
-    private static Map<String, Object> cluster(int index, String suffix, int nodes) {
+    private static Map<String, Object> buildCluster(int index, String suffix, int nodes) {
         // All streams of a team run in one region, so that some of them can share a ZooKeeper.
-        Place2023 place = Place2023.of(index / STREAMS.size());
+        Region2023 region = Region2023.of(index / STREAMS.size());
         int zones = nodes == 4 || nodes == 8 ? 2 : 3;
         Map<String, Object> cluster = new LinkedHashMap<>();
-        cluster.put("name", name(index) + suffix);
+        cluster.put("name", clusterName(index) + suffix);
         cluster.put("kind", "kafka");
         cluster.put("version", isKraft(index) ? "3.9.2" : VERSIONS.get(index % VERSIONS.size()));
-        CassandraClusters2023.put(cluster, "environment", index % 13 == 12 ? "staging" : "production", "production");
-        CassandraClusters2023.put(
+        CassandraClusters2023.putUnlessInherited(cluster, "environment", index % 13 == 12 ? "staging" : "production", "production");
+        CassandraClusters2023.putUnlessInherited(
                 cluster, "tier", List.of("silver", "gold", "bronze").get(index % 3), "silver");
         cluster.put("owner", CassandraClusters2023.owner(TEAMS.get(index / STREAMS.size())));
         if (zones == 2) {
             cluster.put("labels", Map.of("replication-factor", "2"));
         }
         cluster.put("dataSize", nodes * (120 + index % 9 * 90) + "GiB");
-        cluster.put("datacenters", List.of(place.datacenter(place.brief, zones, nodes, size(place, index))));
-        cluster.put("access", Map.of("contactPoints", List.of(name(index) + suffix + ".kafka.example.com:9092")));
+        cluster.put("datacenters", List.of(region.sourceDatacenter(region.shortName, zones, nodes, nodeSize(region, index))));
+        cluster.put("access", Map.of("contactPoints", List.of(clusterName(index) + suffix + ".kafka.example.com:9092")));
         cluster.put("metadata", metadata(index, suffix));
-        cluster.put("target", target(place, zones, nodes));
+        cluster.put("target", target(region, zones, nodes));
         return cluster;
     }
 
-    private static String name(int index) {
+    private static String clusterName(int index) {
         return TEAMS.get(index / STREAMS.size()) + "-" + STREAMS.get(index % STREAMS.size());
     }
 
-    private static String size(Place2023 place, int index) {
-        List<String> sizes = place.isAws() ? AWS_SIZES : GCP_SIZES;
+    private static String nodeSize(Region2023 region, int index) {
+        List<String> sizes = region.isAws() ? AWS_SIZES : GCP_SIZES;
         return sizes.get(index % sizes.size());
     }
 
@@ -118,7 +118,7 @@ final class KafkaClusters2023 {
     }
 
     /** Returns whether the cluster shares a ZooKeeper ensemble, as the first four clusters of every third team do. */
-    private static boolean isShared(int index) {
+    private static boolean sharesZooKeeper(int index) {
         return index / STREAMS.size() % 3 == 0 && index % STREAMS.size() < 4;
     }
 
@@ -129,31 +129,31 @@ final class KafkaClusters2023 {
             return metadata;
         }
         int team = index / STREAMS.size();
-        String quorum = (isShared(index) ? TEAMS.get(team) : name(index)) + suffix;
+        String quorum = (sharesZooKeeper(index) ? TEAMS.get(team) : clusterName(index)) + suffix;
         metadata.put("mode", "zookeeper");
         metadata.put(
                 "servers",
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(server -> "zk" + server + "." + quorum + ".example.com:2181")
                         .toList());
-        if (isShared(index)) {
-            metadata.put("chroot", "/" + name(index) + suffix);
+        if (sharesZooKeeper(index)) {
+            metadata.put("chroot", "/" + clusterName(index) + suffix);
             metadata.put(
                     "sharedWith",
                     IntStream.range(0, 4)
                             .map(stream -> team * STREAMS.size() + stream)
-                            .filter(other -> other != index)
-                            .mapToObj(other -> name(other) + suffix)
+                            .filter(otherIndex -> otherIndex != index)
+                            .mapToObj(otherIndex -> clusterName(otherIndex) + suffix)
                             .toList());
         }
         return metadata;
     }
 
-    private static Map<String, Object> target(Place2023 place, int zones, int nodes) {
-        String size = place.isAws() ? "im4gn.xlarge" : "n2-highmem-4";
+    private static Map<String, Object> target(Region2023 region, int zones, int nodes) {
+        String size = region.isAws() ? "im4gn.xlarge" : "n2-highmem-4";
         Map<String, Object> target = new LinkedHashMap<>();
         target.put("strategy", "kafka-shared-cluster");
-        target.put("datacenters", List.of(place.replacement(place.brief, zones, nodes, size)));
+        target.put("datacenters", List.of(region.targetDatacenter(region.shortName, zones, nodes, size)));
         return target;
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class YamlMistakesTest {
 
-    private static final String RIGHT = TestFiles.resource("right.yaml");
+    private static final String RIGHT = TestFiles.readResource("right.yaml");
 
     private record Mistake(String name, String right, String wrong, List<String> problems) {
 
@@ -44,13 +44,13 @@ class YamlMistakesTest {
     }
 
     static Stream<Mistake> mistakes() {
-        return Arrays.stream(TestFiles.resource("yaml-mistakes.txt").split("\n\n"))
+        return Arrays.stream(TestFiles.readResource("yaml-mistakes.txt").split("\n\n"))
                 .map(Mistake::of);
     }
 
     @Test
     void theFileWithoutMistakesIsRead() {
-        assertThat(TestFiles.problems(RIGHT, ImportFormat.YAML)).isEmpty();
+        assertThat(TestFiles.listProblems(RIGHT, ImportFormat.YAML)).isEmpty();
     }
 
     @ParameterizedTest
@@ -60,7 +60,7 @@ class YamlMistakesTest {
 
         String wrong = RIGHT.replace(mistake.right(), mistake.wrong());
 
-        assertThat(TestFiles.problems(wrong, ImportFormat.YAML)).isEqualTo(mistake.problems());
+        assertThat(TestFiles.listProblems(wrong, ImportFormat.YAML)).isEqualTo(mistake.problems());
     }
 
     @Test
@@ -77,14 +77,14 @@ class YamlMistakesTest {
     void withoutClustersTheListIsMissed() {
         String wrong = RIGHT.substring(0, RIGHT.indexOf("clusters:"));
 
-        assertThat(TestFiles.problems(wrong, ImportFormat.YAML)).containsExactly("1:1  'clusters' is missing");
+        assertThat(TestFiles.listProblems(wrong, ImportFormat.YAML)).containsExactly("1:1  'clusters' is missing");
     }
 
     @Test
     void aControlCharacterIsNamed() {
         String wrong = RIGHT.replace("tier: gold", "tier: go\u0007ld");
 
-        assertThat(TestFiles.problems(wrong, ImportFormat.YAML))
+        assertThat(TestFiles.listProblems(wrong, ImportFormat.YAML))
                 .containsExactly("10:13  The file holds the control character U+0007: remove it");
     }
 
@@ -92,7 +92,7 @@ class YamlMistakesTest {
     void aTabIsNoIndentation() {
         String wrong = RIGHT.replace("    tier: gold", "\ttier: gold");
 
-        assertThat(TestFiles.problems(wrong, ImportFormat.YAML))
+        assertThat(TestFiles.listProblems(wrong, ImportFormat.YAML))
                 .singleElement()
                 .asString()
                 .startsWith("10:1  This is not YAML: ")

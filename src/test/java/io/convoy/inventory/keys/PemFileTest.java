@@ -28,8 +28,8 @@ class PemFileTest {
     @Test
     void certificatesAreBelievedAndKeysReadPlainAndEncrypted() throws Exception {
         KeyStore made = new TestStores(Path.of("target", "pem"))
-                .make("node", List.of("127.0.0.1"))
-                .open("node");
+                .createSelfSigned("node", List.of("127.0.0.1"))
+                .openStore("node");
         Key key = made.getKey("node", PASSWORD);
         String certificate = block("CERTIFICATE", made.getCertificate("node").getEncoded());
 

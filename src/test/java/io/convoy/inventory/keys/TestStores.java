@@ -43,9 +43,9 @@ public final class TestStores {
     }
 
     /** Creates a key store with a self-signed certificate for the given addresses. */
-    public TestStores make(String name, List<String> addresses) {
-        delete(name);
-        return keytool(
+    public TestStores createSelfSigned(String name, List<String> addresses) {
+        deleteStore(name);
+        return generateKeyPair(
                 name,
                 name,
                 "-ext",
@@ -53,14 +53,14 @@ public final class TestStores {
     }
 
     /** Creates a key store whose certificate was signed by another key and expired three days ago. */
-    public TestStores makeExpired(String name, String address) {
-        delete(name);
-        keytool(name, "issuer", "-ext", "bc:c");
-        keytool(name, name, "-signer", "issuer", "-startdate", "-9d", "-validity", "6", "-ext", "san=ip:" + address);
-        return change(name, store -> store.deleteEntry("issuer"));
+    public TestStores createExpired(String name, String address) {
+        deleteStore(name);
+        generateKeyPair(name, "issuer", "-ext", "bc:c");
+        generateKeyPair(name, name, "-signer", "issuer", "-startdate", "-9d", "-validity", "6", "-ext", "san=ip:" + address);
+        return editStore(name, store -> store.deleteEntry("issuer"));
     }
 
-    private void delete(String name) {
+    private void deleteStore(String name) {
         try {
             Files.deleteIfExists(Path.of(path(name)));
         } catch (IOException e) {
@@ -68,7 +68,7 @@ public final class TestStores {
         }
     }
 
-    private TestStores keytool(String name, String alias, String... more) {
+    private TestStores generateKeyPair(String name, String alias, String... extraArguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-J-XX:TieredStopAtLevel=1",
@@ -87,7 +87,7 @@ public final class TestStores {
                 PASSWORD,
                 "-keystore",
                 path(name)));
-        command.addAll(List.of(more));
+        command.addAll(List.of(extraArguments));
         try {
             Process keytool =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -104,29 +104,29 @@ public final class TestStores {
     }
 
     /** Creates a trust store that trusts the root certificates of the named key stores. */
-    public TestStores believe(String name, String... keys) {
-        delete(name);
-        return change(name, believed -> {
+    public TestStores createTrustStore(String name, String... keys) {
+        deleteStore(name);
+        return editStore(name, trustStore -> {
             for (String key : keys) {
-                Certificate[] chain = open(key).getCertificateChain(key);
-                believed.setCertificateEntry(key, chain[chain.length - 1]);
+                Certificate[] chain = openStore(key).getCertificateChain(key);
+                trustStore.setCertificateEntry(key, chain[chain.length - 1]);
             }
         });
     }
 
-    private interface Change {
-        void of(KeyStore store) throws GeneralSecurityException;
+    private interface KeyStoreEdit {
+        void applyTo(KeyStore store) throws GeneralSecurityException;
     }
 
-    private TestStores change(String name, Change change) {
+    private TestStores editStore(String name, KeyStoreEdit edit) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
-            try (InputStream before = Files.exists(Path.of(path(name))) ? new FileInputStream(path(name)) : null) {
-                store.load(before, PASSWORD.toCharArray());
+            try (InputStream input = Files.exists(Path.of(path(name))) ? new FileInputStream(path(name)) : null) {
+                store.load(input, PASSWORD.toCharArray());
             }
-            change.of(store);
-            try (OutputStream after = new FileOutputStream(path(name))) {
-                store.store(after, PASSWORD.toCharArray());
+            edit.applyTo(store);
+            try (OutputStream output = new FileOutputStream(path(name))) {
+                store.store(output, PASSWORD.toCharArray());
             }
             return this;
         } catch (GeneralSecurityException | IOException e) {
@@ -138,14 +138,14 @@ public final class TestStores {
      * Returns the TLS context of a server that uses the first store's key and trusts the second store. Both may be the
      * same.
      */
-    public SSLContext context(String key, String believed) {
+    public SSLContext sslContext(String key, String trustedName) {
         try {
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(open(key), PASSWORD.toCharArray());
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(open(believed));
+            KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keyManagers.init(openStore(key), PASSWORD.toCharArray());
+            TrustManagerFactory trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trustManagers.init(openStore(trustedName));
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
@@ -156,26 +156,26 @@ public final class TestStores {
      * Returns the {@code data} of a Kubernetes TLS secret with the first store's key, and the second store's
      * certificate as its CA.
      */
-    public Map<String, String> secret(String key, String believed) throws GeneralSecurityException {
+    public Map<String, String> kubernetesSecretData(String key, String trustedName) throws GeneralSecurityException {
         return Map.of(
                 "tls.key",
-                        pem(
+                        toBase64Pem(
                                 "PRIVATE KEY",
-                                open(key).getKey(key, PASSWORD.toCharArray()).getEncoded()),
-                "tls.crt", pem("CERTIFICATE", open(key).getCertificate(key).getEncoded()),
+                                openStore(key).getKey(key, PASSWORD.toCharArray()).getEncoded()),
+                "tls.crt", toBase64Pem("CERTIFICATE", openStore(key).getCertificate(key).getEncoded()),
                 "ca.crt",
-                        pem(
+                        toBase64Pem(
                                 "CERTIFICATE",
-                                open(believed).getCertificate(believed).getEncoded()));
+                                openStore(trustedName).getCertificate(trustedName).getEncoded()));
     }
 
-    private static String pem(String kind, byte[] content) {
+    private static String toBase64Pem(String kind, byte[] content) {
         String text = "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
                 .formatted(kind, Base64.getMimeEncoder().encodeToString(content));
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    KeyStore open(String name) {
+    KeyStore openStore(String name) {
         try {
             return KeyStore.getInstance(new File(path(name)), PASSWORD.toCharArray());
         } catch (GeneralSecurityException | IOException e) {
@@ -188,17 +188,17 @@ public final class TestStores {
     }
 
     /** Returns the references to a store and its password, as an inventory contains them. */
-    public Store store(String name) {
+    public Store storeReference(String name) {
         return new Store(
                 new SecretReference("file:" + path(name)),
                 Optional.of(new SecretReference("file:" + folder.resolve("password"))));
     }
 
     public Tls tls(String trust) {
-        return new Tls(Optional.of(store(trust)), Optional.empty(), true);
+        return new Tls(Optional.of(storeReference(trust)), Optional.empty(), true);
     }
 
     public Tls tls(String trust, String keys) {
-        return new Tls(Optional.of(store(trust)), Optional.of(store(keys)), true);
+        return new Tls(Optional.of(storeReference(trust)), Optional.of(storeReference(keys)), true);
     }
 }

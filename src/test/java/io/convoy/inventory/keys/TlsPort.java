@@ -10,7 +10,7 @@ import javax.net.ssl.SSLServerSocket;
 /** A listening port on loopback, with or without TLS, that speaks no real protocol. */
 public final class TlsPort implements AutoCloseable {
 
-    private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final ServerSocket server;
 
@@ -23,23 +23,23 @@ public final class TlsPort implements AutoCloseable {
 
     /** Opens an unencrypted port that answers every connection with meaningless text. */
     public static TlsPort plain() throws IOException {
-        return new TlsPort(new ServerSocket(0, 50, HERE));
+        return new TlsPort(new ServerSocket(0, 50, LOOPBACK));
     }
 
     public static TlsPort encrypted(TestStores stores, String key) throws IOException {
-        return new TlsPort(server(stores, key, key));
+        return new TlsPort(createTlsSocket(stores, key, key));
     }
 
     /** Opens a TLS port that requires a client certificate which the named store trusts. */
-    public static TlsPort mutual(TestStores stores, String key, String believed) throws IOException {
-        SSLServerSocket server = server(stores, key, believed);
+    public static TlsPort mutual(TestStores stores, String key, String trustedName) throws IOException {
+        SSLServerSocket server = createTlsSocket(stores, key, trustedName);
         server.setNeedClientAuth(true);
         return new TlsPort(server);
     }
 
-    private static SSLServerSocket server(TestStores stores, String key, String believed) throws IOException {
+    private static SSLServerSocket createTlsSocket(TestStores stores, String key, String trustedName) throws IOException {
         return (SSLServerSocket)
-                stores.context(key, believed).getServerSocketFactory().createServerSocket(0, 50, HERE);
+                stores.sslContext(key, trustedName).getServerSocketFactory().createServerSocket(0, 50, LOOPBACK);
     }
 
     private void serve() {
@@ -54,7 +54,7 @@ public final class TlsPort implements AutoCloseable {
     }
 
     public Endpoint endpoint() {
-        return new Endpoint(HERE.getHostAddress(), server.getLocalPort());
+        return new Endpoint(LOOPBACK.getHostAddress(), server.getLocalPort());
     }
 
     @Override

@@ -27,7 +27,7 @@ class JsonMistakesTest {
 
     @Test
     void theFileWithoutMistakesIsRead() {
-        Fleet fleet = TestFiles.fleet(RIGHT, ImportFormat.JSON);
+        Fleet fleet = TestFiles.parseFleet(RIGHT, ImportFormat.JSON);
 
         assertThat(fleet.name()).isEqualTo("acme");
         assertThat(fleet.clusters().get(0).nodeCount()).isEqualTo(3);
@@ -74,7 +74,7 @@ class JsonMistakesTest {
     void aFileThatBreaksOffIsNotJson() {
         String half = RIGHT.substring(0, RIGHT.indexOf("\"access\""));
 
-        assertThat(TestFiles.problems(half, ImportFormat.JSON))
+        assertThat(TestFiles.listProblems(half, ImportFormat.JSON))
                 .singleElement()
                 .asString()
                 .startsWith("11:7  This is not JSON: Unexpected end-of-input");
@@ -82,13 +82,13 @@ class JsonMistakesTest {
 
     @Test
     void whatFollowsTheDocumentIsRefused() {
-        assertThat(TestFiles.problems(RIGHT + "{}", ImportFormat.JSON))
+        assertThat(TestFiles.listProblems(RIGHT + "{}", ImportFormat.JSON))
                 .containsExactly("15:1  The document has already ended: remove what follows");
     }
 
     private static void expect(String right, String wrong, String problem) {
         assertThat(RIGHT).contains(right);
-        assertThat(TestFiles.problems(RIGHT.replace(right, wrong), ImportFormat.JSON))
+        assertThat(TestFiles.listProblems(RIGHT.replace(right, wrong), ImportFormat.JSON))
                 .containsExactly(problem);
     }
 }

@@ -27,25 +27,25 @@ class RoundTripTest {
 
     @Test
     void theFleetOf2023SurvivesYamlAndJson() throws IOException {
-        Fleet fleet = TestFiles.fleet(Files.readString(Fleet2023.FILE), ImportFormat.YAML);
+        Fleet fleet = TestFiles.parseFleet(Files.readString(Fleet2023.FILE), ImportFormat.YAML);
 
-        assertThat(TestFiles.fleet(InventoryExport.toYaml(fleet), ImportFormat.YAML))
+        assertThat(TestFiles.parseFleet(InventoryExport.toYaml(fleet), ImportFormat.YAML))
                 .isEqualTo(fleet);
-        assertThat(TestFiles.fleet(InventoryExport.toJson(fleet), ImportFormat.JSON))
+        assertThat(TestFiles.parseFleet(InventoryExport.toJson(fleet), ImportFormat.JSON))
                 .isEqualTo(fleet);
     }
 
     @Test
     void everyPartOfAClusterSurvives() {
-        Fleet fleet = TestFiles.fleet(TestFiles.resource("right.yaml"), ImportFormat.YAML);
+        Fleet fleet = TestFiles.parseFleet(TestFiles.readResource("right.yaml"), ImportFormat.YAML);
 
-        assertThat(TestFiles.fleet(InventoryExport.toYaml(fleet), ImportFormat.YAML))
+        assertThat(TestFiles.parseFleet(InventoryExport.toYaml(fleet), ImportFormat.YAML))
                 .isEqualTo(fleet);
     }
 
     @Test
     void theExampleOfTheApiIsReadAsItIs() {
-        Fleet fleet = TestFiles.fleet(TestFiles.resource("api.yaml"), ImportFormat.YAML);
+        Fleet fleet = TestFiles.parseFleet(TestFiles.readResource("api.yaml"), ImportFormat.YAML);
 
         assertThat(fleet.clusters())
                 .extracting(cluster -> cluster.name().value())
@@ -63,8 +63,8 @@ class RoundTripTest {
             assertThat(ClusterDocument.of(document.toCluster()).digest()).isEqualTo(document.digest());
             Fleet fleet = new Fleet("random", List.of(cluster));
             String yaml = InventoryExport.toYaml(fleet);
-            assertThat(TestFiles.problems(yaml, ImportFormat.YAML)).as(yaml).isEmpty();
-            assertThat(TestFiles.fleet(yaml, ImportFormat.YAML)).isEqualTo(fleet);
+            assertThat(TestFiles.listProblems(yaml, ImportFormat.YAML)).as(yaml).isEmpty();
+            assertThat(TestFiles.parseFleet(yaml, ImportFormat.YAML)).isEqualTo(fleet);
         }
     }
 
@@ -73,7 +73,7 @@ class RoundTripTest {
         String tenfold = Fleet2023.yaml("large", 10);
 
         assertThat(tenfold.length() * 5L).isLessThan(ByteSize.parse("16MiB").bytes());
-        assertThat(TestFiles.fleet(tenfold, ImportFormat.YAML).clusters()).hasSize(10 * 212);
+        assertThat(TestFiles.parseFleet(tenfold, ImportFormat.YAML).clusters()).hasSize(10 * 212);
     }
 
     private static Cluster randomCluster(Random random) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Builds a copy of a migration target in which a test changes some values. */
 public final class TargetBuilder {
 
-    private final MigrationTarget like;
+    private final MigrationTarget template;
     private List<TargetDatacenter> datacenters;
     private Optional<String> canaryTopic;
     private Optional<Access> access;
@@ -16,14 +16,14 @@ public final class TargetBuilder {
     private Optional<Integer> mirrorWorkers;
     private Provisioning provisioning;
 
-    public TargetBuilder(MigrationTarget like) {
-        this.like = like;
-        this.datacenters = like.datacenters();
-        this.canaryTopic = like.canaryTopic();
-        this.access = like.access();
-        this.keyspaces = like.keyspaces();
-        this.mirrorWorkers = like.mirrorWorkers();
-        this.provisioning = like.provisioning();
+    public TargetBuilder(MigrationTarget template) {
+        this.template = template;
+        this.datacenters = template.datacenters();
+        this.canaryTopic = template.canaryTopic();
+        this.access = template.access();
+        this.keyspaces = template.keyspaces();
+        this.mirrorWorkers = template.mirrorWorkers();
+        this.provisioning = template.provisioning();
     }
 
     public TargetBuilder datacenters(List<TargetDatacenter> datacenters) {
@@ -58,17 +58,17 @@ public final class TargetBuilder {
 
     public MigrationTarget build() {
         return new MigrationTarget(
-                like.strategy(),
+                template.strategy(),
                 datacenters,
-                like.cutover(),
-                like.throttle(),
+                template.cutover(),
+                template.throttle(),
                 canaryTopic,
-                like.zookeeperServers(),
+                template.zookeeperServers(),
                 access,
-                like.clients(),
+                template.clients(),
                 keyspaces,
                 mirrorWorkers,
                 provisioning,
-                like.waivers());
+                template.waivers());
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.inventory.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.inventory.binding.Inventories;
+import io.convoy.inventory.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
@@ -36,7 +36,7 @@ class CompletedMoveTest {
 
     @Test
     void aSharedKafkaClusterHasItsNewBrokersAndItsOwnZooKeeper() {
-        assertThat(move(KAFKA, "kafka-shared-cluster").toMigratedCluster(List.of())).isEqualTo(Inventories.readCluster("""
+        assertThat(move(KAFKA, "kafka-shared-cluster").toMigratedCluster(List.of())).isEqualTo(InventorySnippets.readCluster("""
                 kind: kafka
                 version: 2.8.2
                 metadata: {mode: zookeeper, servers: ["zk-new:12181"], chroot: /events}
@@ -49,7 +49,7 @@ class CompletedMoveTest {
     void aSecondKafkaClusterHasItsOwnVersionAndAccessAndRunsOnKraft() {
         String target = "  version: 4.3.1\n  access: {contactPoints: [\"new-1:9092\"]}\n";
 
-        assertThat(move(KAFKA + target, "kafka-mirror-maker").toMigratedCluster(List.of())).isEqualTo(Inventories.readCluster("""
+        assertThat(move(KAFKA + target, "kafka-mirror-maker").toMigratedCluster(List.of())).isEqualTo(InventorySnippets.readCluster("""
                 kind: kafka
                 version: 4.3.1
                 metadata: {mode: kraft}
@@ -82,7 +82,7 @@ class CompletedMoveTest {
         String withoutTarget = KAFKA.substring(0, KAFKA.indexOf("target:"));
 
         for (String stale : List.of(KAFKA, withoutTarget)) {
-            Cluster after = move.matchStaleImport(Inventories.readCluster(stale + "tier: gold\n"))
+            Cluster after = move.matchStaleImport(InventorySnippets.readCluster(stale + "tier: gold\n"))
                     .orElseThrow()
                     .toMigratedCluster(List.of());
             assertThat(after.tier()).isEqualTo("gold");
@@ -92,6 +92,6 @@ class CompletedMoveTest {
     }
 
     private static CompletedMigration move(String keys, String strategy) {
-        return new CompletedMigration(Inventories.readCluster(keys), strategy);
+        return new CompletedMigration(InventorySnippets.readCluster(keys), strategy);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class KeptFactsTest {
 
-    private final Cluster stored = TestClusters.moving("orders");
+    private final Cluster stored = TestClusters.withTargetDatacenter("orders");
 
     /** As nodetool tells of it: nobody's, of no tier, with no target. */
     private static Cluster seen(String datacenter, Map<String, String> labels) {

@@ -6,7 +6,7 @@ import io.convoy.inventory.model.Node;
 import io.convoy.kafka.brokers.BrokerDiagnosis.NodeRole;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
@@ -22,7 +22,7 @@ class BrokerDiagnosisTest {
 
     @Test
     void aBrokerWhoseReplicasAreInSyncIsFullyAvailable() {
-        ObservedNode seen = diagnosis(PaymentsView.partition(0, 1, 2, 3)).diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
+        ObservedNode seen = diagnosis(PaymentsClusterFixture.partition(0, 1, 2, 3)).diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
 
         assertThat(seen.lifecycle()).isEqualTo(NodeLifecycle.RUNNING);
         assertThat(seen.fullyAvailable()).isTrue();
@@ -49,9 +49,9 @@ class BrokerDiagnosisTest {
     @Test
     void anOldBrokerThatIsGoneIsMissedOnlyWhenItHasReplicas() {
         BrokerDiagnosis missed = new BrokerDiagnosis(
-                PaymentsView.with(PaymentsView.brokers().subList(0, 2), List.of(PaymentsView.partition(0, 1, 2, 3))));
+                PaymentsClusterFixture.viewOf(PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3))));
         BrokerDiagnosis empty = new BrokerDiagnosis(
-                PaymentsView.with(PaymentsView.brokers().subList(0, 2), List.of(PaymentsView.partition(0, 1, 2))));
+                PaymentsClusterFixture.viewOf(PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2))));
 
         assertThat(missed.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
         assertThat(empty.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.DELETED);
@@ -59,11 +59,11 @@ class BrokerDiagnosisTest {
     }
 
     private static PartitionState with(Replicas replicas) {
-        PartitionState healthy = PaymentsView.partition(0, 1, 2, 3);
+        PartitionState healthy = PaymentsClusterFixture.partition(0, 1, 2, 3);
         return new PartitionState(healthy.id(), replicas, healthy.size(), healthy.minInSync());
     }
 
     private static BrokerDiagnosis diagnosis(PartitionState partition) {
-        return new BrokerDiagnosis(PaymentsView.with(PaymentsView.brokers(), List.of(partition)));
+        return new BrokerDiagnosis(PaymentsClusterFixture.viewOf(PaymentsClusterFixture.brokers(), List.of(partition)));
     }
 }

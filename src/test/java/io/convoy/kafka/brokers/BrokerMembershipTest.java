@@ -7,7 +7,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.LiveBrokers;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.provision.NodeOrder;
@@ -24,22 +24,22 @@ class BrokerMembershipTest {
 
     @Test
     void aNodeThatWasMadeAnewIsKnownByTheNumberThatItHasNowToo() {
-        LiveBrokers alive = new LiveBrokers(
+        LiveBrokers liveBrokers = new LiveBrokers(
                 "payments",
                 List.of(
                         new LiveBroker(new BrokerId(4), "10.0.0.4", 9092, Optional.empty()),
                         new LiveBroker(new BrokerId(7), "10.0.0.1", 9092, Optional.empty())));
 
-        assertThat(BrokerMembership.collectBrokerIds(List.of(node("10.0.0.1", 1), node("10.0.0.2", 2)), alive))
+        assertThat(BrokerMembership.collectBrokerIds(List.of(node("10.0.0.1", 1), node("10.0.0.2", 2)), liveBrokers))
                 .containsExactlyInAnyOrder(1, 2, 7);
     }
 
     @Test
     void aBrokerThatIsDownAndHasReplicasStaysWithThoseThatStay() {
-        LiveBrokers alive = new LiveBrokers(
+        LiveBrokers liveBrokers = new LiveBrokers(
                 "payments", List.of(new LiveBroker(new BrokerId(4), "10.0.0.4", 9092, Optional.empty())));
 
-        assertThat(LateReplicaMover.listRemainingBrokers(Set.of(1, 2), alive, Set.of(new BrokerId(1), new BrokerId(4), new BrokerId(5))))
+        assertThat(LateReplicaMover.listRemainingBrokers(Set.of(1, 2), liveBrokers, Set.of(new BrokerId(1), new BrokerId(4), new BrokerId(5))))
                 .containsExactly(4, 5);
     }
 
@@ -60,7 +60,7 @@ class BrokerMembershipTest {
 
     @Test
     void theOperatorIsToldToStopOnlyTheBrokersThatStillRun() {
-        Cluster cluster = PaymentsView.cluster();
+        Cluster cluster = PaymentsClusterFixture.cluster();
         RetireNodes step =
                 new RetireNodes("dc_old", "kafka", "4.3.1", List.of(node("10.0.0.1", 1), node("10.0.0.2", 2)));
         List<NodeOrder> orders = step.nodes().stream()

@@ -13,7 +13,7 @@ import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
@@ -41,24 +41,24 @@ import org.junit.jupiter.api.Test;
 /** What somebody else has changed about a Kafka cluster is told from what the plan does, there and back. */
 class ChangedKafkaTest {
 
-    private static final ChangePlan PLAN = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.healthy());
+    private static final ChangePlan PLAN = SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.healthy());
 
     private final Map<Integer, LiveBroker> brokers = new TreeMap<>();
     private final Map<String, Replicas> topics = new TreeMap<>();
     private List<Integer> voters = List.of(1, 2, 3);
 
     ChangedKafkaTest() {
-        PaymentsView.brokers().forEach(broker -> brokers.put(broker.id().value(), broker));
+        PaymentsClusterFixture.brokers().forEach(broker -> brokers.put(broker.id().value(), broker));
         topics.put("payments", at(1, 2, 3));
     }
 
     @Test
     void nothingThatThePlanDoesOnItsWayIsTakenForSomebodyElsesChange() {
         for (int step = 0; step < PLAN.steps().size(); step++) {
-            Position at = new Position(PLAN, step, Direction.FORWARD);
-            assertThat(seen(at)).as("before " + step(step)).isEmpty();
+            Position position = new Position(PLAN, step, Direction.FORWARD);
+            assertThat(seen(position)).as("before " + step(step)).isEmpty();
             take(PLAN.steps().get(step).apply());
-            assertThat(seen(at)).as("after " + step(step)).isEmpty();
+            assertThat(seen(position)).as("after " + step(step)).isEmpty();
         }
     }
 
@@ -68,10 +68,10 @@ class ChangedKafkaTest {
         PLAN.steps().subList(0, last).forEach(step -> take(step.apply()));
 
         for (int step = last - 1; step >= 0; step--) {
-            Position at = new Position(PLAN, step, Direction.BACK);
-            assertThat(seen(at)).as("before undoing " + step(step)).isEmpty();
+            Position position = new Position(PLAN, step, Direction.BACK);
+            assertThat(seen(position)).as("before undoing " + step(step)).isEmpty();
             PLAN.steps().get(step).undo().step().ifPresent(this::take);
-            assertThat(seen(at)).as("after undoing " + step(step)).isEmpty();
+            assertThat(seen(position)).as("after undoing " + step(step)).isEmpty();
         }
     }
 
@@ -185,7 +185,7 @@ class ChangedKafkaTest {
     @Test
     void votesThatWentWithTheirBrokersAreNotMissed() {
         ChangePlan plan = SharedClusterPlanBuilder.build(
-                "demo-kafka", PaymentsView.whoseFileSays(Map.of("controller.quorum.auto.join.enable", "true")));
+                "demo-kafka", PaymentsClusterFixture.withBrokerSettings(Map.of("controller.quorum.auto.join.enable", "true")));
         int retired = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .map(Object::getClass)
@@ -209,8 +209,8 @@ class ChangedKafkaTest {
                 .containsExactly("the cluster's id");
     }
 
-    private void reach(Position at) {
-        PLAN.steps().subList(0, at.step()).forEach(step -> take(step.apply()));
+    private void reach(Position position) {
+        PLAN.steps().subList(0, position.step()).forEach(step -> take(step.apply()));
     }
 
     private void take(Step step) {
@@ -245,11 +245,11 @@ class ChangedKafkaTest {
         brokers.put(broker, new LiveBroker(id(broker), "127.9.9." + broker, 9092, Optional.of(rack)));
     }
 
-    private List<Difference> seen(Position at) {
+    private List<Difference> seen(Position position) {
         List<PartitionState> partitions = new ArrayList<>();
         topics.forEach((topic, replicas) ->
                 partitions.add(new PartitionState(new PartitionId(topic, 0), replicas, ByteSize.parse("1MiB"), 1)));
-        ExpectedBrokers expected = new ExpectedBrokers(at);
+        ExpectedBrokers expected = new ExpectedBrokers(position);
         String clusterId = KafkaFacts.findClusterId(PLAN.facts()).orElseThrow();
         return Stream.of(
                         expected.findDifferences(new KafkaView(clusterId, List.copyOf(brokers.values()), partitions)),
@@ -260,7 +260,7 @@ class ChangedKafkaTest {
                                         .toList(),
                                 List.of(),
                                 Set.of())),
-                        new ExpectedReplicas(at).findDifferences(partitions))
+                        new ExpectedReplicas(position).findDifferences(partitions))
                 .flatMap(List::stream)
                 .toList();
     }

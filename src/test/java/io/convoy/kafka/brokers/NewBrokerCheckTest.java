@@ -8,7 +8,7 @@ import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.plan.model.PlannedBroker;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ class NewBrokerCheckTest {
 
     @Test
     void aChoiceCountsOnlyIfTheApprovedPlanHasIt() {
-        Cluster cluster = KafkaRig.withChoices((KafkaCluster) PaymentsView.cluster(), Optional.empty(), CHOSEN);
+        Cluster cluster = KafkaRig.withProvisioning((KafkaCluster) PaymentsClusterFixture.cluster(), Optional.empty(), CHOSEN);
 
         assertThat(compare(cluster, Map.of(), NEW)).isInstanceOf(Outcome.Blocked.class);
         assertThat(compare(cluster, CHOSEN, NEW))
@@ -36,14 +36,14 @@ class NewBrokerCheckTest {
 
     @Test
     void dedicatedControllersAreReportedAsNotChecked() {
-        assertThat(compare(PaymentsView.withControllersApart().nodes().cluster(), Map.of(), OLD))
+        assertThat(compare(PaymentsClusterFixture.withDedicatedControllers().nodes().cluster(), Map.of(), OLD))
                 .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                         .anyMatch(line -> line.startsWith("Not checked on new-c: all settings")));
     }
 
     @Test
     void nothingPassesWithoutAnOldBrokerToCompareWith() {
-        assertThat(check(Map.of()).compareSettings(PaymentsView.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
+        assertThat(check(Map.of()).compareSettings(PaymentsClusterFixture.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
                 .isInstanceOf(Outcome.Blocked.class);
     }
 

@@ -30,7 +30,7 @@ import io.convoy.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.ProvisionerSelector;
-import io.convoy.provision.Retirement;
+import io.convoy.provision.RetireHandlerFactory;
 import io.convoy.provision.files.NodeFiles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ class NewBrokerSettingsIT {
 
     @BeforeAll
     static void startTheSource() throws Exception {
-        TestLab.rest();
+        TestLab.stopSource();
         discard();
         TestLab.lab().defineZooKeeperEnsemble(CLUSTER, ENSEMBLE.orders()).start();
         start(withSettings(
@@ -108,8 +108,8 @@ class NewBrokerSettingsIT {
                         SharedClusterPlanBuilder.STRATEGY,
                         new KafkaMetadata(Mode.ZOOKEEPER, ENSEMBLE.endpoints(), Optional.of("/legacy"), List.of()),
                         List.of(new Endpoint("127.24.3.1", 2181)))
-                .reachedBy(ACCESS, Optional.empty());
-        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
+                .withAccess(ACCESS, Optional.empty());
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.readMigration()), rig.cluster());
     }
 
     @AfterAll
@@ -128,8 +128,8 @@ class NewBrokerSettingsIT {
                         "advertised.listeners=PLAINTEXT://" + NEW)
                 .contains("inter.broker.protocol.version=2.7", "log.retention.hours=8760")
                 .doesNotContain(OLD.host(), "host.name", "node.id", "broker.rack");
-        assertThat(steps.apply("retire-dc_old", RetireNodes.class).ports()).contains(Map.of("PLAINTEXT", 6667));
-        assertThat(rig.move().sourceConfiguration().runtime().release()).contains("2.8");
+        assertThat(steps.findStep("retire-dc_old", RetireNodes.class).ports()).contains(Map.of("PLAINTEXT", 6667));
+        assertThat(rig.readMigration().sourceConfiguration().runtime().release()).contains("2.8");
     }
 
     @Test
@@ -138,7 +138,7 @@ class NewBrokerSettingsIT {
         start(orderWithout("log.retention.hours"));
 
         Outcome outcome =
-                rig.until(new JoinBrokersHandler(rig.links()), join(), seen -> !(seen instanceof Outcome.Waiting));
+                rig.pollUntil(new JoinBrokersHandler(rig.connections()), join(), seen -> !(seen instanceof Outcome.Waiting));
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                 .contains("dc-new-1: log.retention.ms is 604800000 (log.retention.hours=168), expected 31536000000"
@@ -157,8 +157,8 @@ class NewBrokerSettingsIT {
                 .stop();
         start(orderWithout());
 
-        List<String> evidence = rig.complete(new JoinBrokersHandler(rig.links()), join());
-        rig.complete(rig.mover(), steps.apply("move-partitions", MovePartitions.class));
+        List<String> evidence = rig.completeStep(new JoinBrokersHandler(rig.connections()), join());
+        rig.completeStep(rig.newReassignmentHandler(), steps.findStep("move-partitions", MovePartitions.class));
 
         assertThat(evidence).anyMatch(line -> line.endsWith("on dc-new-1: no critical difference"));
         assertThat(rig.brokersWithReplicas()).containsExactly(2);
@@ -169,13 +169,13 @@ class NewBrokerSettingsIT {
     @Order(4)
     void aRollbackDeletesTheNewBrokerAndKeepsEveryRecord() {
         BrokerMembership membership =
-                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
+                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
 
-        rig.turnBack();
-        rig.complete(rig.mover(), steps.undo("move-partitions", MovePartitions.class));
-        rig.complete(
-                Retirement.of(TestLab.provisioner(), membership, run -> List.of()),
-                steps.undo("provision-dc_new", RetireNodes.class));
+        rig.startRollback();
+        rig.completeStep(rig.newReassignmentHandler(), steps.findUndoStep("move-partitions", MovePartitions.class));
+        rig.completeStep(
+                RetireHandlerFactory.create(TestLab.provisioner(), membership, run -> List.of()),
+                steps.findUndoStep("provision-dc_new", RetireNodes.class));
 
         assertThat(TestLab.provisioner().readState(order())).isEqualTo(new ProvisionState.Absent());
         assertThat(readRecords(OLD)).isEqualTo(ALL_RECORDS);
@@ -188,18 +188,18 @@ class NewBrokerSettingsIT {
             ChangePlan plan = DrainOutPlanBuilder.build(
                     "lab",
                     TwoClusterMigration.observe(
-                            MigrationNodes.of(newer.cluster()), newer.links().getTopicAdminForSide(newer.cluster(), "dc_old")));
+                            MigrationNodes.of(newer.cluster()), newer.connections().getTopicAdminForSide(newer.cluster(), "dc_old")));
             LabSteps founding = new LabSteps(plan, newer.cluster());
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
 
-            founding.provide("provision-dc_new");
-            Outcome outcome = newer.until(
-                    new AwaitNewClusterHandler(newer.links()),
-                    founding.apply("found-dc_new", FoundCluster.class),
+            founding.provisionNodes("provision-dc_new");
+            Outcome outcome = newer.pollUntil(
+                    new AwaitNewClusterHandler(newer.connections()),
+                    founding.findStep("found-dc_new", FoundCluster.class),
                     seen -> !(seen instanceof Outcome.Waiting));
 
             assertThat(outcome).isInstanceOf(Outcome.Done.class);
-            assertThat(BrokerConfiguration.ofFirstBroker(newer.links()
+            assertThat(BrokerConfiguration.ofFirstBroker(newer.connections()
                                     .getTopicAdminForSide(newer.cluster(), "dc_new")
                                     .readBrokerFiles(List.of(new BrokerId(1))))
                             .runtime()
@@ -210,11 +210,11 @@ class NewBrokerSettingsIT {
     }
 
     private static JoinBrokers join() {
-        return steps.apply("join-dc_new", JoinBrokers.class);
+        return steps.findStep("join-dc_new", JoinBrokers.class);
     }
 
     private static NodeOrder order() {
-        ProvisionNodes step = steps.apply("provision-dc_new", ProvisionNodes.class);
+        ProvisionNodes step = steps.findStep("provision-dc_new", ProvisionNodes.class);
         return NodeOrder.of(rig.cluster(), step, step.nodes().get(0));
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.HostileServer;
-import io.convoy.HostileServer.Manner;
+import io.convoy.HostileServer.Behaviour;
 import io.convoy.inventory.model.KafkaSecurity;
 import java.util.EnumMap;
 import java.util.Map;
@@ -21,19 +21,19 @@ class HostileKafkaTest {
     /** All at once, since each is waited for as long as a broker is. */
     @Test
     void nothingIsReadThereAndNobodyWaitsForEver() {
-        Map<Manner, CompletableFuture<Void>> looks = new EnumMap<>(Manner.class);
-        for (Manner manner : Manner.values()) {
+        Map<Behaviour, CompletableFuture<Void>> looks = new EnumMap<>(Behaviour.class);
+        for (Behaviour manner : Behaviour.values()) {
             looks.put(manner, CompletableFuture.runAsync(() -> look(manner), task -> new Thread(task).start()));
         }
 
         looks.forEach((manner, look) -> assertThat(look).as("%s", manner).succeedsWithin(2, TimeUnit.MINUTES));
     }
 
-    private void look(Manner manner) {
+    private void look(Behaviour manner) {
         try (HostileServer server = new HostileServer(manner)) {
-            KafkaConnection way =
+            KafkaConnection connection =
                     new KafkaConnection("access", "127.0.0.1:" + server.port(), Optional.empty(), KafkaSecurity.NONE);
-            assertThatThrownBy(() -> connections.withTemporaryConnection(way, LiveCluster::readState))
+            assertThatThrownBy(() -> connections.withTemporaryConnection(connection, LiveCluster::readState))
                     .isInstanceOf(UnreachableKafkaException.class);
         }
     }

@@ -3,7 +3,7 @@ package io.convoy.kafka.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.inventory.model.KafkaCluster;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ class KafkaConnectionTest {
 
     @Test
     void aClusterThatHasMovedIsReachedByItsContactPoints() {
-        KafkaCluster moving = (KafkaCluster) PaymentsView.cluster();
+        KafkaCluster moving = (KafkaCluster) PaymentsClusterFixture.cluster();
         KafkaCluster moved = new KafkaCluster(
                 moving.profile(), moving.datacenters(), moving.access(), Optional.empty(), moving.metadata());
 

@@ -32,14 +32,14 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.partitions.AssignmentDecisions;
 import io.convoy.kafka.partitions.CanaryRegistry;
-import io.convoy.kafka.partitions.ImpatientMover;
+import io.convoy.kafka.partitions.ShortTimeoutHandlerFactory;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.partitions.ProducerLatency;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
-import io.convoy.kafka.throttle.RememberedThrottles;
+import io.convoy.kafka.throttle.InMemoryThrottleLedger;
 import io.convoy.kafka.throttle.ThrottleLeases;
 import io.convoy.kafka.throttle.ThrottleLedger;
 import io.convoy.kafka.throttle.ThrottleManager;
@@ -61,7 +61,7 @@ import java.util.stream.Collectors;
 /** Runs single steps on a Kafka cluster in the lab, as the engine would, but without a Convoy server. */
 public final class KafkaRig implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * Client constraints that state nothing except a quiet time of three seconds, after which a client counts as gone.
@@ -70,10 +70,10 @@ public final class KafkaRig implements AutoCloseable {
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(3)));
 
     private final KafkaCluster cluster;
-    private final KafkaConnections links = new KafkaConnections();
-    private final CanaryRegistry canaries = new CanaryRegistry(links);
-    private final AssignmentDecisions settled = new Remembered();
-    private final ThrottleLedger throttles = new RememberedThrottles();
+    private final KafkaConnections connections = new KafkaConnections();
+    private final CanaryRegistry canaries = new CanaryRegistry(connections);
+    private final AssignmentDecisions decisions = new InMemoryDecisions();
+    private final ThrottleLedger ledger = new InMemoryThrottleLedger();
     private final StepDriver driver;
 
     public KafkaRig(KafkaLayout source, KafkaLayout destination) {
@@ -90,27 +90,27 @@ public final class KafkaRig implements AutoCloseable {
             String strategy,
             KafkaMetadata metadata,
             List<Endpoint> zookeeperServers) {
-        this(cluster(source, metadata, target(source, destination, strategy, zookeeperServers, CLIENTS)));
+        this(buildCluster(source, metadata, buildTarget(source, destination, strategy, zookeeperServers, CLIENTS)));
     }
 
     /** Returns a rig for the same cluster with dedicated controllers in both the source and the target. */
-    public KafkaRig withControllers(KafkaLayout old, KafkaLayout fresh) {
+    public KafkaRig withControllers(KafkaLayout oldControllers, KafkaLayout newControllers) {
         return new KafkaRig(new KafkaCluster(
                 cluster.profile(),
                 cluster.datacenters().stream()
-                        .map(datacenter -> with(datacenter, old))
+                        .map(datacenter -> addControllers(datacenter, oldControllers))
                         .toList(),
                 cluster.access(),
                 cluster.target().map(target -> new TargetBuilder(target)
                         .datacenters(target.datacenters().stream()
-                                .map(each -> new TargetDatacenter(with(each.datacenter(), fresh), each.replaces()))
+                                .map(targetDatacenter -> new TargetDatacenter(addControllers(targetDatacenter.datacenter(), newControllers), targetDatacenter.replaces()))
                                 .toList())
                         .build()),
                 cluster.metadata()));
     }
 
-    private static Datacenter with(Datacenter datacenter, KafkaLayout controllers) {
-        List<Node> nodes = controllers.orders().stream().map(KafkaRig::node).toList();
+    private static Datacenter addControllers(Datacenter datacenter, KafkaLayout controllers) {
+        List<Node> nodes = controllers.orders().stream().map(KafkaRig::toNode).toList();
         return new Datacenter(
                 datacenter.name(),
                 datacenter.provider(),
@@ -119,13 +119,13 @@ public final class KafkaRig implements AutoCloseable {
                 Optional.of(new NamedNodes(nodes)));
     }
 
-    private static KafkaCluster cluster(KafkaLayout source, KafkaMetadata metadata, MigrationTarget target) {
-        Ownership standing = new Ownership(Environment.DEVELOPMENT, "standard", Owner.UNKNOWN, Map.of());
-        Endpoint first = new Endpoint(source.addresses().get(0), MigrationNodes.DEFAULT_PORT);
+    private static KafkaCluster buildCluster(KafkaLayout source, KafkaMetadata metadata, MigrationTarget target) {
+        Ownership ownership = new Ownership(Environment.DEVELOPMENT, "standard", Owner.UNKNOWN, Map.of());
+        Endpoint contactPoint = new Endpoint(source.addresses().get(0), MigrationNodes.DEFAULT_PORT);
         return new KafkaCluster(
-                new ClusterProfile(source.cluster(), source.brokers().version(), standing, Optional.empty()),
-                List.of(datacenter(source, "here")),
-                Optional.of(new Access(List.of(first), Optional.empty(), jmx(source))),
+                new ClusterProfile(source.cluster(), source.brokers().version(), ownership, Optional.empty()),
+                List.of(buildDatacenter(source, "here")),
+                Optional.of(new Access(List.of(contactPoint), Optional.empty(), jmxAccess(source))),
                 Optional.of(target),
                 Optional.of(metadata));
     }
@@ -134,28 +134,28 @@ public final class KafkaRig implements AutoCloseable {
         this.cluster = cluster;
         this.driver = new StepDriver(
                 cluster,
-                new StepDriver.Patience(LIMIT, Duration.ofMillis(200)),
+                new StepDriver.PollLimits(TIMEOUT, Duration.ofMillis(200)),
                 UnreachableKafkaException.class::isInstance);
     }
 
     /** Returns a rig for a MirrorMaker migration whose copied topics have the source's name as a prefix. */
-    public static KafkaRig prefixed(KafkaLayout source, KafkaLayout destination) {
+    public static KafkaRig withPrefixedMirrorTopics(KafkaLayout source, KafkaLayout destination) {
         MigrationTarget.ClientConstraints clients = new MigrationTarget.ClientConstraints(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(true), Optional.empty());
-        return new KafkaRig(cluster(
+        return new KafkaRig(buildCluster(
                 source,
                 KafkaMetadata.KRAFT,
-                target(source, destination, MirrorMakerPlanBuilder.STRATEGY, List.of(), clients)));
+                buildTarget(source, destination, MirrorMakerPlanBuilder.STRATEGY, List.of(), clients)));
     }
 
-    private static MigrationTarget target(
+    private static MigrationTarget buildTarget(
             KafkaLayout source,
             KafkaLayout destination,
             String strategy,
             List<Endpoint> zookeeperServers,
             MigrationTarget.ClientConstraints clients) {
         TargetDatacenter datacenter = new TargetDatacenter(
-                datacenter(destination, "elsewhere"),
+                buildDatacenter(destination, "elsewhere"),
                 Optional.of(source.brokers().datacenter()));
         return new MigrationTarget(
                 strategy,
@@ -168,18 +168,18 @@ public final class KafkaRig implements AutoCloseable {
                 clients);
     }
 
-    private static Optional<Access.Jmx> jmx(KafkaLayout layout) {
+    private static Optional<Access.Jmx> jmxAccess(KafkaLayout layout) {
         return layout.hasJmx()
                 ? Optional.of(new Access.Jmx(LoopbackDaemon.JMX_PORT, Optional.empty()))
                 : Optional.empty();
     }
 
-    private static Datacenter datacenter(KafkaLayout layout, String region) {
-        List<Node> nodes = layout.orders().stream().map(KafkaRig::node).toList();
+    private static Datacenter buildDatacenter(KafkaLayout layout, String region) {
+        List<Node> nodes = layout.orders().stream().map(KafkaRig::toNode).toList();
         return new Datacenter(layout.brokers().datacenter(), "lab", region, new NamedNodes(nodes));
     }
 
-    private static Node node(NodeOrder order) {
+    private static Node toNode(NodeOrder order) {
         return new Node(order.node(), order.address(), order.placement().rack(), Optional.empty());
     }
 
@@ -188,8 +188,8 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     /** Returns a rig for the same cluster with the given access settings for the source and the target. */
-    public KafkaRig reachedBy(Access access, Optional<Access> ofTarget) {
-        return new KafkaRig(with(cluster, Optional.of(access), target -> target.access(ofTarget)));
+    public KafkaRig withAccess(Access access, Optional<Access> targetAccess) {
+        return new KafkaRig(copyCluster(cluster, Optional.of(access), target -> target.access(targetAccess)));
     }
 
     /** Returns a rig for the same cluster whose canary writes to the given topic. */
@@ -198,7 +198,7 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     public static KafkaCluster withCanary(KafkaCluster cluster, String topic) {
-        return with(cluster, cluster.access(), target -> target.canaryTopic(topic));
+        return copyCluster(cluster, cluster.access(), target -> target.canaryTopic(topic));
     }
 
     /** Returns a rig for the same cluster with the given number of MirrorMaker workers. */
@@ -207,28 +207,28 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     public static KafkaCluster withMirrorWorkers(KafkaCluster cluster, int workers) {
-        return with(cluster, cluster.access(), target -> target.mirrorWorkers(workers));
+        return copyCluster(cluster, cluster.access(), target -> target.mirrorWorkers(workers));
     }
 
     /** Returns a rig for the same cluster with the given {@code target.settings}. */
     public KafkaRig withTargetSettings(Map<String, String> settings) {
-        return new KafkaRig(withChoices(cluster, Optional.empty(), settings));
+        return new KafkaRig(withProvisioning(cluster, Optional.empty(), settings));
     }
 
     /** Returns a rig for the same cluster with the given {@code target.version}. */
     public KafkaRig withTargetVersion(String version) {
-        return new KafkaRig(withChoices(cluster, Optional.of(version), Map.of()));
+        return new KafkaRig(withProvisioning(cluster, Optional.of(version), Map.of()));
     }
 
-    public static KafkaCluster withChoices(
+    public static KafkaCluster withProvisioning(
             KafkaCluster cluster, Optional<String> version, Map<String, String> settings) {
-        return with(
+        return copyCluster(
                 cluster,
                 cluster.access(),
                 target -> target.provisioning(new Provisioning(Optional.empty(), version, settings)));
     }
 
-    private static KafkaCluster with(
+    private static KafkaCluster copyCluster(
             KafkaCluster cluster, Optional<Access> access, UnaryOperator<TargetBuilder> change) {
         return new KafkaCluster(
                 cluster.profile(),
@@ -242,109 +242,109 @@ public final class KafkaRig implements AutoCloseable {
         return canaries;
     }
 
-    public KafkaConnections links() {
-        return links;
+    public KafkaConnections connections() {
+        return connections;
     }
 
-    public ThrottleLedger throttles() {
-        return throttles;
+    public ThrottleLedger throttleLedger() {
+        return ledger;
     }
 
     /** Returns a new handler, as after a restart of Convoy. It knows only what earlier handlers have stored. */
-    public MovePartitionsHandler mover() {
-        return mover(canaries);
+    public MovePartitionsHandler newReassignmentHandler() {
+        return newReassignmentHandler(canaries);
     }
 
     /** Returns a new handler that takes producer latency from the given source instead of the canaries. */
-    public MovePartitionsHandler mover(ProducerLatency pulse) {
-        return new MovePartitionsHandler(links, settled, new ThrottleManager(throttles), pulse);
+    public MovePartitionsHandler newReassignmentHandler(ProducerLatency producerLatency) {
+        return new MovePartitionsHandler(connections, decisions, new ThrottleManager(ledger), producerLatency);
     }
 
     /** Returns a new handler that treats a broker as permanently lost after the given downtime. */
-    public MovePartitionsHandler mover(Duration forGood) {
-        return ImpatientMover.of(links, settled, new ThrottleManager(throttles), canaries, forGood);
+    public MovePartitionsHandler newReassignmentHandler(Duration missingBrokerTimeout) {
+        return ShortTimeoutHandlerFactory.create(connections, decisions, new ThrottleManager(ledger), canaries, missingBrokerTimeout);
     }
 
     /** Checks the throttle's lease once, as the monitor does, for a run in this state; empty stands for an unknown run. */
-    public void settleThrottle(Optional<RunState> state) {
+    public void reconcileThrottle(Optional<RunState> state) {
         new LeaseReconciler(run -> state.map(known -> new LeaseHolders.Holder(known, Optional.empty())))
-                .reconcile(new ThrottleLeases(throttles, new ThrottleManager(throttles), links), cluster);
+                .reconcile(new ThrottleLeases(ledger, new ThrottleManager(ledger), connections), cluster);
     }
 
-    public KafkaView look() {
-        return patiently(() -> Optional.of(links.getCluster(cluster).readState()));
+    public KafkaView readView() {
+        return retryUntilPresent(() -> Optional.of(connections.getCluster(cluster).readState()));
     }
 
-    public SharedClusterMigration move() {
-        LiveCluster live = links.getCluster(cluster);
-        return patiently(
-                () -> Optional.of(SharedClusterMigration.fromSnapshot(MigrationNodes.of(cluster), live.readState(), live.readQuorum())
-                        .withDetails(live, Instant.now())));
+    public SharedClusterMigration readMigration() {
+        LiveCluster liveCluster = connections.getCluster(cluster);
+        return retryUntilPresent(
+                () -> Optional.of(SharedClusterMigration.fromSnapshot(MigrationNodes.of(cluster), liveCluster.readState(), liveCluster.readQuorum())
+                        .withDetails(liveCluster, Instant.now())));
     }
 
-    public Quorum quorum() {
-        return patiently(() -> links.getCluster(cluster).readQuorum());
+    public Quorum readQuorum() {
+        return retryUntilPresent(() -> connections.getCluster(cluster).readQuorum());
     }
 
     /** Retries the query until it has a result, because a broker may not answer while the active controller changes. */
-    private static <T> T patiently(Callable<Optional<T>> question) {
-        return await().atMost(LIMIT)
+    private static <T> T retryUntilPresent(Callable<Optional<T>> query) {
+        return await().atMost(TIMEOUT)
                 .ignoreException(UnreachableKafkaException.class)
-                .until(question, Optional::isPresent)
+                .until(query, Optional::isPresent)
                 .orElseThrow();
     }
 
     /** Makes all later polls part of a rollback. */
-    public void turnBack() {
-        driver.turnBack();
+    public void startRollback() {
+        driver.startRollback();
     }
 
     /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
-    public <S extends Step> List<String> complete(StepHandler<S, ?> handler, S step) {
-        return driver.complete(handler, step);
+    public <S extends Step> List<String> completeStep(StepHandler<S, ?> handler, S step) {
+        return driver.completeStep(handler, step);
     }
 
     /** Starts the step with empty memory, and polls it until its outcome meets the condition. */
-    public <S extends Step> Outcome until(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
-        return driver.until(handler, step, wish);
+    public <S extends Step> Outcome pollUntil(StepHandler<S, ?> handler, S step, Predicate<Outcome> condition) {
+        return driver.pollUntil(handler, step, condition);
     }
 
     /** Polls the step until its outcome meets the condition, keeping the step memory of earlier polls. */
-    public <S extends Step> Outcome goOn(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
-        return driver.goOn(handler, step, wish);
+    public <S extends Step> Outcome continueUntil(StepHandler<S, ?> handler, S step, Predicate<Outcome> condition) {
+        return driver.continueUntil(handler, step, condition);
     }
 
     @Override
     public void close() {
         canaries.close();
-        links.close();
+        connections.close();
     }
 
     /** Stores assignment decisions in memory. Like the database, it outlives the handlers. */
-    private static final class Remembered implements AssignmentDecisions {
+    private static final class InMemoryDecisions implements AssignmentDecisions {
 
-        private final Map<RunId, AssignmentDecision> kept = new ConcurrentHashMap<>();
+        private final Map<RunId, AssignmentDecision> decisionsByRun = new ConcurrentHashMap<>();
 
         @Override
         public AssignmentDecision load(RunId run) {
-            return kept.getOrDefault(run, AssignmentDecision.NONE);
+            return decisionsByRun.getOrDefault(run, AssignmentDecision.NONE);
         }
 
         @Override
-        public void save(RunId run, AssignmentDecision settled) {
-            kept.put(run, settled);
+        public void save(RunId run, AssignmentDecision decision) {
+            decisionsByRun.put(run, decision);
         }
     }
 
     /** Returns the assigned brokers of every partition. */
-    public Map<PartitionId, List<BrokerId>> replicas() {
-        return look().partitions().stream()
+    public Map<PartitionId, List<BrokerId>> readReplicas() {
+        return readView().partitions().stream()
                 .collect(Collectors.toMap(
                         PartitionState::id, partition -> partition.replicas().assigned()));
     }
 
     public List<Integer> brokersWithReplicas() {
-        return look().partitions().stream()
+        return readView().partitions().stream()
                 .flatMap(partition -> partition.replicas().assigned().stream())
                 .map(BrokerId::value)
                 .distinct()
@@ -353,11 +353,11 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     /** Matches an outcome that is waiting, or needs an operator, and whose progress detail contains the text. */
-    public static Predicate<Outcome> says(String words) {
+    public static Predicate<Outcome> reportsProgress(String text) {
         return outcome -> (outcome instanceof Outcome.Waiting waiting
-                        && waiting.progress().detail().contains(words))
-                || (outcome instanceof Outcome.NeedsOperator needs
-                        && needs.progress().detail().contains(words));
+                        && waiting.progress().detail().contains(text))
+                || (outcome instanceof Outcome.NeedsOperator needsOperator
+                        && needsOperator.progress().detail().contains(text));
     }
 
     /** Returns the driver of this rig's run, which holds the run notes. */

@@ -53,11 +53,11 @@ public final class SimulatedAdmin {
                 .collect(Collectors.groupingBy(PartitionId::topic));
     }
 
-    public LiveCluster live() {
+    public LiveCluster liveCluster() {
         Admin admin = (Admin)
-                Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::answer);
-        KafkaConnection way = new KafkaConnection("access", "host:9092", Optional.empty(), KafkaSecurity.NONE);
-        return new LiveCluster(admin, Duration.ofMinutes(1), new KafkaErrorTranslator(way, () -> {}));
+                Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::handleAdminCall);
+        KafkaConnection connection = new KafkaConnection("access", "host:9092", Optional.empty(), KafkaSecurity.NONE);
+        return new LiveCluster(admin, Duration.ofMinutes(1), new KafkaErrorTranslator(connection, () -> {}));
     }
 
     /** Returns the topic's settings as a mutable map, which the test may change. */
@@ -66,66 +66,66 @@ public final class SimulatedAdmin {
     }
 
     private Map<String, String> settingsOf(ConfigResource resource) {
-        return settings.computeIfAbsent(resource, unset -> new HashMap<>());
+        return settings.computeIfAbsent(resource, ignored -> new HashMap<>());
     }
 
     /** Returns the values of all settings of all topics and brokers. */
-    public List<String> values() {
-        return settings.values().stream().flatMap(own -> own.values().stream()).toList();
+    public List<String> allSettingValues() {
+        return settings.values().stream().flatMap(resourceSettings -> resourceSettings.values().stream()).toList();
     }
 
     @SuppressWarnings("unchecked")
-    private Object answer(Object admin, Method call, Object[] given) throws ReflectiveOperationException {
-        List<?> parts =
-                switch (call.getName()) {
+    private Object handleAdminCall(Object admin, Method method, Object[] arguments) throws ReflectiveOperationException {
+        List<?> resultArguments =
+                switch (method.getName()) {
                     case "describeCluster" ->
                         Stream.of(nodes.values(), Node.noNode(), "id", Set.of())
                                 .map(KafkaFuture::completedFuture)
                                 .toList();
-                    case "listPartitionReassignments" -> List.of(KafkaFuture.completedFuture(running()));
-                    case "describeTopics" -> Arrays.asList(null, each((Collection<String>) given[0], this::topic));
-                    case "describeConfigs" -> List.of(each((Collection<ConfigResource>) given[0], this::config));
+                    case "listPartitionReassignments" -> List.of(KafkaFuture.completedFuture(listReassignments()));
+                    case "describeTopics" -> Arrays.asList(null, completedFutures((Collection<String>) arguments[0], this::describeTopic));
+                    case "describeConfigs" -> List.of(completedFutures((Collection<ConfigResource>) arguments[0], this::describeConfig));
                     case "incrementalAlterConfigs" ->
-                        List.of(alter((Map<ConfigResource, Collection<AlterConfigOp>>) given[0]));
+                        List.of(alterConfigs((Map<ConfigResource, Collection<AlterConfigOp>>) arguments[0]));
                     case "describeLogDirs", "alterPartitionReassignments" -> List.of(Map.of());
                     case "electLeaders" -> List.of(KafkaFuture.completedFuture(Map.of()));
-                    default -> throw new AssertionError(admin.getClass() + " was asked " + call.getName());
+                    default -> throw new AssertionError(admin.getClass() + " was asked " + method.getName());
                 };
         // Kafka's result classes have no public constructors.
-        Constructor<?> result = Arrays.stream(call.getReturnType().getDeclaredConstructors())
-                .filter(way -> way.getParameterCount() == parts.size())
+        Constructor<?> resultConstructor = Arrays.stream(method.getReturnType().getDeclaredConstructors())
+                .filter(constructor -> constructor.getParameterCount() == resultArguments.size())
                 .findFirst()
                 .orElseThrow();
-        result.setAccessible(true);
-        return result.newInstance(parts.toArray());
+        resultConstructor.setAccessible(true);
+        return resultConstructor.newInstance(resultArguments.toArray());
     }
 
-    private static <K, V> Map<K, KafkaFuture<V>> each(Collection<K> keys, Function<K, V> answer) {
+    private static <K, V> Map<K, KafkaFuture<V>> completedFutures(Collection<K> keys, Function<K, V> valueOfKey) {
         return keys.stream()
-                .collect(Collectors.toMap(key -> key, key -> KafkaFuture.completedFuture(answer.apply(key))));
+                .collect(Collectors.toMap(key -> key, key -> KafkaFuture.completedFuture(valueOfKey.apply(key))));
     }
 
-    private Map<TopicPartition, PartitionReassignment> running() {
-        return cluster.moving().stream()
+    private Map<TopicPartition, PartitionReassignment> listReassignments() {
+        return cluster.reassigningPartitions().stream()
                 .collect(Collectors.toMap(
                         state -> new TopicPartition(
                                 state.id().topic(), state.id().partition()),
                         state -> new PartitionReassignment(
-                                ids(state.replicas().assigned()),
-                                ids(state.replicas().adding()),
-                                ids(state.replicas().removing()))));
+                                toIntegers(state.replicas().assigned()),
+                                toIntegers(state.replicas().adding()),
+                                toIntegers(state.replicas().removing()))));
     }
 
-    private TopicDescription topic(String name) {
+    private TopicDescription describeTopic(String name) {
         return new TopicDescription(
                 name,
                 false,
                 topics.getOrDefault(name, List.of()).stream()
-                        .map(this::partition)
+                        .map(this::describePartition)
                         .toList());
     }
 
-    private TopicPartitionInfo partition(PartitionId id) {
+    private TopicPartitionInfo describePartition(PartitionId id) {
         Replicas replicas = cluster.kafka().partition(id).replicas();
         return new TopicPartitionInfo(
                 id.partition(),
@@ -134,11 +134,11 @@ public final class SimulatedAdmin {
                 replicas.inSync().stream().map(nodes::get).toList());
     }
 
-    private Config config(ConfigResource resource) {
+    private Config describeConfig(ConfigResource resource) {
         return new Config(settingsOf(resource).entrySet().stream()
-                .map(set -> new ConfigEntry(
-                        set.getKey(),
-                        set.getValue(),
+                .map(setting -> new ConfigEntry(
+                        setting.getKey(),
+                        setting.getValue(),
                         ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG,
                         false,
                         false,
@@ -148,17 +148,17 @@ public final class SimulatedAdmin {
                 .toList());
     }
 
-    private Map<ConfigResource, ?> alter(Map<ConfigResource, Collection<AlterConfigOp>> changes) {
+    private Map<ConfigResource, ?> alterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> changes) {
         changes.forEach((resource, operations) -> operations.forEach(operation -> settingsOf(resource)
                 .compute(
                         operation.configEntry().name(),
-                        (key, before) -> operation.opType() == AlterConfigOp.OpType.SET
+                        (key, oldValue) -> operation.opType() == AlterConfigOp.OpType.SET
                                 ? operation.configEntry().value()
                                 : null)));
         return Map.of();
     }
 
-    private static List<Integer> ids(Collection<BrokerId> brokers) {
+    private static List<Integer> toIntegers(Collection<BrokerId> brokers) {
         return brokers.stream().map(BrokerId::value).toList();
     }
 }

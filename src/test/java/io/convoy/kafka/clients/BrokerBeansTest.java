@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BrokerBeansTest {
 
     private static final TestStores STORES = new TestStores(Path.of("target", "broker-beans"))
-            .make("broker", List.of(JmxServer.HOST))
-            .make("stranger", List.of(JmxServer.HOST))
-            .believe("trust", "broker")
-            .believe("distrust", "stranger");
+            .createSelfSigned("broker", List.of(JmxServer.HOST))
+            .createSelfSigned("stranger", List.of(JmxServer.HOST))
+            .createTrustStore("trust", "broker")
+            .createTrustStore("distrust", "stranger");
 
     private final BrokerMetricsReader beans = new BrokerMetricsReader();
 
@@ -54,7 +54,7 @@ class BrokerBeansTest {
     @Test
     void storesOfTheListenersServeWhereJmxNamesNone() {
         KafkaSecurity security =
-                new KafkaSecurity(Protocol.SSL, Optional.empty(), Optional.of(STORES.store("trust")), Optional.empty());
+                new KafkaSecurity(Protocol.SSL, Optional.empty(), Optional.of(STORES.storeReference("trust")), Optional.empty());
         Jmx bare = new Jmx(
                 9999,
                 Optional.empty(),
@@ -63,13 +63,13 @@ class BrokerBeansTest {
         Access access = new Access(List.of(), Optional.empty(), Optional.of(bare), Optional.of(security));
 
         assertThat(RetiringBrokerUsage.findJmxSettings(access).flatMap(Jmx::tls))
-                .hasValue(new Tls(Optional.of(STORES.store("trust")), Optional.empty(), false));
+                .hasValue(new Tls(Optional.of(STORES.storeReference("trust")), Optional.empty(), false));
     }
 
     private static JmxServer server(boolean withRegistry) throws IOException, JMException {
         return JmxServer.encrypted(
                 new ObjectName("kafka.server:type=Request,client-id=shop"),
-                STORES.context("broker", "broker"),
+                STORES.sslContext("broker", "broker"),
                 withRegistry);
     }
 

@@ -12,7 +12,7 @@ import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
 import io.convoy.kafka.model.MigrationNodes;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
@@ -187,7 +187,7 @@ class BrokerOrdersTest {
 
     @Test
     void dedicatedControllersListenOnlyAsControllersAndTheOldOnesAreRetiredByThatPort() throws IOException {
-        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", PaymentsView.withControllersApart());
+        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.withDedicatedControllers());
 
         assertThat(serverProperties(plan, "provision-controllers-dc_new", 0))
                 .containsEntry("listeners", "CONTROLLER://127.21.4.1:9093")
@@ -196,8 +196,8 @@ class BrokerOrdersTest {
         assertThat(serverProperties(plan, "provision-dc_new", 0))
                 .containsEntry("listeners", "PLAINTEXT://127.21.2.1:9092");
         assertThat(files(plan, "provision-dc_new", 0)).containsEntry("storage-format.args", "--cluster-id=cluster\n");
-        assertThat(new LabSteps(plan, PaymentsView.cluster())
-                        .apply("retire-controllers-dc_old", RetireNodes.class)
+        assertThat(new LabSteps(plan, PaymentsClusterFixture.cluster())
+                        .findStep("retire-controllers-dc_old", RetireNodes.class)
                         .ports())
                 .contains(Map.of("CONTROLLER", 9093));
     }
@@ -272,8 +272,8 @@ class BrokerOrdersTest {
     }
 
     private static KafkaCluster cluster(String version, Map<String, String> settings) {
-        return KafkaRig.withChoices(
-                (KafkaCluster) PaymentsView.cluster(), Optional.of(version).filter(text -> !text.isEmpty()), settings);
+        return KafkaRig.withProvisioning(
+                (KafkaCluster) PaymentsClusterFixture.cluster(), Optional.of(version).filter(text -> !text.isEmpty()), settings);
     }
 
     private static KafkaCluster ofVersion(String version, KafkaCluster like) {
@@ -287,7 +287,7 @@ class BrokerOrdersTest {
     }
 
     private static ChangePlan shared(BrokerConfiguration source, Cluster cluster) {
-        SharedClusterMigration healthy = PaymentsView.healthy();
+        SharedClusterMigration healthy = PaymentsClusterFixture.healthy();
         return SharedClusterPlanBuilder.build(
                 "fleet",
                 new SharedClusterMigration(
@@ -316,13 +316,13 @@ class BrokerOrdersTest {
     }
 
     private static ProvisionNodes step(ChangePlan plan, String word) {
-        return new LabSteps(plan, PaymentsView.cluster()).apply(word, ProvisionNodes.class);
+        return new LabSteps(plan, PaymentsClusterFixture.cluster()).findStep(word, ProvisionNodes.class);
     }
 
     private static Map<String, String> files(ChangePlan plan, String word, int node) {
         ProvisionNodes step = step(plan, word);
         return NodeFiles.render(
-                NodeOrder.of(PaymentsView.cluster(), step, step.nodes().get(node)));
+                NodeOrder.of(PaymentsClusterFixture.cluster(), step, step.nodes().get(node)));
     }
 
     private static Properties serverProperties(ChangePlan plan, String word, int node) throws IOException {

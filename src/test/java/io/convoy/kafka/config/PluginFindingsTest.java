@@ -13,7 +13,7 @@ class PluginFindingsTest {
 
     @Test
     void whatNewBrokersNeedOnTheirMachinesIsNamed() {
-        BrokerConfiguration file = new BrokerConfiguration(
+        BrokerConfiguration configuration = new BrokerConfiguration(
                 Map.of(
                         "remote.log.storage.system.enable", "true",
                         "remote.log.storage.manager.class.path", "/opt/tiered/*",
@@ -22,26 +22,26 @@ class PluginFindingsTest {
                         "principal.builder.class", "org.apache.kafka.common.security.authenticator.Default"),
                 Set.of("delegation.token.secret.key"));
 
-        assertThat(PluginFindings.of(file))
+        assertThat(PluginFindings.of(configuration))
                 .extracting(Finding::subject)
                 .containsExactly("plugins", "tiered storage", "delegation tokens");
-        assertThat(PluginFindings.of(file).get(0).message())
+        assertThat(PluginFindings.of(configuration).get(0).message())
                 .contains("authorizer.class.name=com.example.Authorizer")
                 .doesNotContain("principal.builder");
-        assertThat(PluginFindings.of(file).get(1).remedy()).contains("/opt/tiered/*");
+        assertThat(PluginFindings.of(configuration).get(1).remedy()).contains("/opt/tiered/*");
         assertThat(PluginFindings.of(new BrokerConfiguration(Map.of("num.io.threads", "8"), Set.of())))
                 .isEmpty();
     }
 
     @Test
     void brokersThatAreNotConfiguredAlikeAreNamedWithTheirValues() {
-        BrokerConfiguration file = BrokerConfiguration.ofFirstBroker(Map.of(
+        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(Map.of(
                 new BrokerId(1), new BrokerConfiguration(Map.of("num.io.threads", "8", "log.dirs", "/a"), Set.of()),
                 new BrokerId(2), new BrokerConfiguration(Map.of("num.io.threads", "16", "log.dirs", "/b"), Set.of()),
                 new BrokerId(3), new BrokerConfiguration(Map.of("num.io.threads", "8", "log.dirs", "/c"), Set.of())));
 
-        assertThat(file.settings()).containsEntry("num.io.threads", "8");
-        assertThat(file.differingSettings()).containsExactly("num.io.threads 16 (2) and 8 (1, 3)");
-        assertThat(PluginFindings.of(file)).extracting(Finding::subject).containsExactly("settings");
+        assertThat(configuration.settings()).containsEntry("num.io.threads", "8");
+        assertThat(configuration.differingSettings()).containsExactly("num.io.threads 16 (2) and 8 (1, 3)");
+        assertThat(PluginFindings.of(configuration)).extracting(Finding::subject).containsExactly("settings");
     }
 }

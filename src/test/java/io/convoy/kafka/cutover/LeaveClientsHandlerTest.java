@@ -1,6 +1,6 @@
 package io.convoy.kafka.cutover;
 
-import static io.convoy.kafka.cutover.ScriptedClients.listNames;
+import static io.convoy.kafka.cutover.ScriptedClients.listObjectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.guard.StepObjections;
@@ -23,7 +23,7 @@ class LeaveClientsHandlerTest {
     @Test
     void endsByItselfWhenEveryClientHasRestartedAndNoneWasSeenAtAnOldBroker() {
         cluster.members.add(ORDERS);
-        assertThat(listNames(cluster.pollBeyondQuietTime())).containsExactly("client:orders");
+        assertThat(listObjectionNames(cluster.pollBeyondQuietTime())).containsExactly("client:orders");
 
         cluster.members.set(0, new GroupMember("orders-uuid-2", "billing", "orders", "10.0.0.2"));
 
@@ -61,10 +61,10 @@ class LeaveClientsHandlerTest {
     void aRequestBetweenTwoDistantPollsIsSeenByItsNewCounter() {
         cluster.counters.put("from-before-the-move", false);
         cluster.poll();
-        cluster.pass(Duration.ofMinutes(20));
+        cluster.advanceTime(Duration.ofMinutes(20));
         cluster.counters.put("cron", false);
 
-        assertThat(listNames(cluster.pollBeyondQuietTime())).containsExactly("client:cron");
+        assertThat(listObjectionNames(cluster.pollBeyondQuietTime())).containsExactly("client:cron");
     }
 
     @Test
@@ -78,7 +78,7 @@ class LeaveClientsHandlerTest {
         Outcome outcome = cluster.pollBeyondQuietTime();
 
         assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
-        assertThat(listNames(outcome)).containsExactly("client:orders");
+        assertThat(listObjectionNames(outcome)).containsExactly("client:orders");
     }
 
     @Test
@@ -87,7 +87,7 @@ class LeaveClientsHandlerTest {
         cluster.poll();
         cluster.producers.putAll(Map.of("7", 11L, "9", 5L));
 
-        assertThat(listNames(cluster.poll())).containsExactly("client:producer-id=7");
+        assertThat(listObjectionNames(cluster.poll())).containsExactly("client:producer-id=7");
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
     }
 
@@ -98,8 +98,8 @@ class LeaveClientsHandlerTest {
         Outcome outcome = cluster.pollBeyondQuietTime();
 
         assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
-        assertThat(listNames(outcome)).containsExactly("client:topic=clicks");
-        cluster.waive(outcome);
+        assertThat(listObjectionNames(outcome)).containsExactly("client:topic=clicks");
+        cluster.waiveObjections(outcome);
         assertThat(cluster.poll()).isInstanceOf(Outcome.Done.class);
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
@@ -107,7 +107,7 @@ class LeaveClientsHandlerTest {
     @Test
     void aWaivedClientMayKeepSendingRequestsAndIsInTheEvidence() {
         cluster.counters.put("monitoring", true);
-        cluster.waive(cluster.poll());
+        cluster.waiveObjections(cluster.poll());
 
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
         assertThat(cluster.notes().listMeasurements().get(0).rows())
@@ -119,7 +119,7 @@ class LeaveClientsHandlerTest {
     void anAnswerEndsTheStepAndNamesTheRemainingClients() {
         cluster.members.add(ORDERS);
 
-        assertThat(cluster.answer()).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+        assertThat(cluster.pollWithConfirmation()).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                 .anyMatch(line -> line.contains("consumer orders of group billing at 10.0.0.1")));
     }
 
@@ -144,11 +144,11 @@ class LeaveClientsHandlerTest {
     void aSlowPollCountsOnlyTenSecondsAndALongPauseRestartsTheCount() {
         cluster.poll();
         cluster.poll();
-        cluster.pass(Duration.ofSeconds(26));
+        cluster.advanceTime(Duration.ofSeconds(26));
         cluster.poll();
         assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration()).isEqualTo(Duration.ofSeconds(14));
 
-        cluster.pass(Duration.ofMinutes(2));
+        cluster.advanceTime(Duration.ofMinutes(2));
         cluster.poll();
 
         assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration()).isZero();
@@ -161,7 +161,7 @@ class LeaveClientsHandlerTest {
         cluster.poll();
         cluster.producers.put("7", 2L);
 
-        assertThat(listNames(cluster.poll())).containsExactly("client:producer-id=7");
+        assertThat(listObjectionNames(cluster.poll())).containsExactly("client:producer-id=7");
     }
 
     private static OperatorRequest.Need needOf(Outcome outcome) {

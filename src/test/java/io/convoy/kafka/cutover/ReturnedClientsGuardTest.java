@@ -1,6 +1,6 @@
 package io.convoy.kafka.cutover;
 
-import static io.convoy.kafka.cutover.ScriptedClients.listNames;
+import static io.convoy.kafka.cutover.ScriptedClients.listObjectionNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Outcome;
@@ -15,7 +15,7 @@ class ReturnedClientsGuardTest {
     @Test
     void letsTheBrokersStopIfNothingHasChangedSinceTheCutover() {
         cluster.pollBeyondQuietTime();
-        cluster.pass(Duration.ofDays(3));
+        cluster.advanceTime(Duration.ofDays(3));
 
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
         assertThat(cluster.notes().listMeasurements()).hasSize(2);
@@ -29,11 +29,11 @@ class ReturnedClientsGuardTest {
         Outcome objection = cluster.checkBeforeRetirement().orElseThrow();
         cluster.counters.clear();
 
-        assertThat(listNames(objection)).containsExactly("client:nightly-export");
+        assertThat(listObjectionNames(objection)).containsExactly("client:nightly-export");
         assertThat(cluster.checkBeforeRetirement())
                 .as("after its counter has expired")
                 .isPresent();
-        cluster.waive(objection);
+        cluster.waiveObjections(objection);
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
 
@@ -41,9 +41,9 @@ class ReturnedClientsGuardTest {
     void aCounterThatOutlivesItsHourProvesANewRequest() {
         cluster.counters.put("reports", false);
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
-        cluster.pass(Duration.ofHours(2));
+        cluster.advanceTime(Duration.ofHours(2));
 
-        assertThat(listNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:reports");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:reports");
     }
 
     @Test
@@ -52,29 +52,29 @@ class ReturnedClientsGuardTest {
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
         cluster.producers.put("7", 11L);
 
-        assertThat(listNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:producer-id=7");
-        cluster.pass(Duration.ofMinutes(1));
-        assertThat(listNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:producer-id=7");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:producer-id=7");
+        cluster.advanceTime(Duration.ofMinutes(1));
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:producer-id=7");
     }
 
     @Test
     void anAnswerCoversWhatWasKnownThenButNoNewClient() {
         cluster.counters.put("monitoring", true);
         cluster.producers.put("7", 10L);
-        cluster.answer();
+        cluster.pollWithConfirmation();
         cluster.producers.put("7", 11L);
         cluster.counters.put("nightly-export", false);
 
-        assertThat(listNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:nightly-export");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:nightly-export");
     }
 
     @Test
     void aBrokerThatCannotBeReadIsAnObjectionUnlessTheAnswerCoveredThat() {
         cluster.pollBeyondQuietTime();
         cluster.jmxFailures.add("JMX of old-1 cannot be read");
-        assertThat(listNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:(unobserved)");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:(unobserved)");
 
-        cluster.answer();
+        cluster.pollWithConfirmation();
 
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
     }
@@ -84,7 +84,7 @@ class ReturnedClientsGuardTest {
         cluster.pollBeyondQuietTime();
         assertThat(cluster.checkBeforeRetirement()).isEmpty();
         cluster.counters.put("late", true);
-        cluster.pass(Duration.ofMinutes(1));
+        cluster.advanceTime(Duration.ofMinutes(1));
         assertThat(cluster.checkBeforeRetirement()).isPresent();
 
         cluster.liveBrokers.remove(1);
@@ -98,6 +98,6 @@ class ReturnedClientsGuardTest {
         cluster.producers.put("7", 10L);
         cluster.counters.put("reports", true);
 
-        assertThat(listNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:reports");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:reports");
     }
 }

@@ -20,7 +20,7 @@ import io.convoy.kafka.clients.NonIdempotentWrites;
 import io.convoy.kafka.clients.ProducerSample;
 import io.convoy.kafka.clients.ProducerTrace;
 import io.convoy.kafka.clients.RequestSample;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -54,8 +54,8 @@ final class ScriptedClients implements ClientSampler {
     final Set<Integer> liveBrokers = new HashSet<>(Set.of(1, 2, 3, 4, 5, 6));
     Optional<String> producerFailure = Optional.empty();
 
-    private final ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.healthy());
-    private final Cluster cluster = PaymentsView.cluster();
+    private final ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.healthy());
+    private final Cluster cluster = PaymentsClusterFixture.cluster();
     private final RunNotes notes = JsonNotes.empty();
     private Instant now = Instant.parse("2026-11-21T10:00:00Z");
 
@@ -90,8 +90,8 @@ final class ScriptedClients implements ClientSampler {
         return notes;
     }
 
-    void pass(Duration time) {
-        now = now.plus(time);
+    void advanceTime(Duration duration) {
+        now = now.plus(duration);
     }
 
     /** Polls the cutover step four seconds after the last poll. The step's quiet time is ten seconds. */
@@ -99,7 +99,7 @@ final class ScriptedClients implements ClientSampler {
         return poll(Optional.empty());
     }
 
-    Outcome answer() {
+    Outcome pollWithConfirmation() {
         return poll(Optional.of("checked"));
     }
 
@@ -108,11 +108,11 @@ final class ScriptedClients implements ClientSampler {
         return poll();
     }
 
-    private Outcome poll(Optional<String> answer) {
-        pass(Duration.ofSeconds(4));
+    private Outcome poll(Optional<String> confirmation) {
+        advanceTime(Duration.ofSeconds(4));
         LeaveClients step =
                 (LeaveClients) plan.steps().get(indexOf(LeaveClients.class)).apply();
-        return new LeaveClientsHandler(this).advance(step, context(answer));
+        return new LeaveClientsHandler(this).advance(step, context(confirmation));
     }
 
     /** Checks the guards as the engine does before it polls the step that stops the old brokers. */
@@ -125,12 +125,12 @@ final class ScriptedClients implements ClientSampler {
                         context(Optional.empty()));
     }
 
-    void waive(Outcome outcome) {
+    void waiveObjections(Outcome outcome) {
         StepObjections.listIn(outcome)
                 .forEach(objection -> Waiver.save(notes, new Waiver(objection, "test", "test", now)));
     }
 
-    static List<String> listNames(Outcome outcome) {
+    static List<String> listObjectionNames(Outcome outcome) {
         return StepObjections.listIn(outcome).stream().map(StepObjection::name).toList();
     }
 
@@ -141,8 +141,8 @@ final class ScriptedClients implements ClientSampler {
                 .indexOf(type);
     }
 
-    private StepContext context(Optional<String> answer) {
+    private StepContext context(Optional<String> confirmation) {
         return new StepContext(
-                StepDriver.RUN, new StepId("step"), Direction.FORWARD, cluster, 1, now, now, answer, notes);
+                StepDriver.RUN, new StepId("step"), Direction.FORWARD, cluster, 1, now, now, confirmation, notes);
     }
 }

@@ -15,7 +15,7 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.planning.SecuredListeners;
-import io.convoy.kafka.twoclusters.TestPair;
+import io.convoy.kafka.twoclusters.KafkaClusterPair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,24 +32,24 @@ class KafkaDiscoveryIT {
 
     @BeforeAll
     static void startTheSource() throws Exception {
-        TestPair.startSource();
-        TestPair.createTopic("payments", 2, Map.of());
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION);
+        KafkaClusterPair.startSource();
+        KafkaClusterPair.createTopic("payments", 2, Map.of());
+        rig = new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION);
     }
 
     @AfterAll
     static void end() {
         rig.close();
-        TestPair.discard();
+        KafkaClusterPair.deleteNodes();
     }
 
     @Test
     void aRunningClusterReadsBackAsAnInventoryFile() {
         Access open = new Access(
-                List.of(Endpoint.parse(TestPair.SOURCE.bootstrapServers())), Optional.empty(), Optional.empty());
+                List.of(Endpoint.parse(KafkaClusterPair.SOURCE.bootstrapServers())), Optional.empty(), Optional.empty());
 
-        for (Access way : List.of(open, TestPair.LISTENERS.scram(SecuredListeners.LOGIN))) {
-            Cluster found = new KafkaDiscovery(rig.links()).discoverCluster(way);
+        for (Access way : List.of(open, KafkaClusterPair.LISTENERS.scramAccess(SecuredListeners.LOGIN))) {
+            Cluster found = new KafkaDiscovery(rig.connections()).discoverCluster(way);
 
             assertThat(found.version()).matches("\\d\\.\\d+");
             assertThat(found.labels()).containsEntry("topics", "1").containsKeys("groups", "partitions", "controllers");
@@ -66,7 +66,7 @@ class KafkaDiscoveryIT {
     void anAddressWhereNobodyAnswersIsRefusedWithItsName() {
         Endpoint nobody = new Endpoint("127.22.1.1", 1);
 
-        assertThatThrownBy(() -> new KafkaDiscovery(rig.links())
+        assertThatThrownBy(() -> new KafkaDiscovery(rig.connections())
                         .discoverCluster(new Access(List.of(nobody), Optional.empty(), Optional.empty())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(nobody.toString());

@@ -37,37 +37,37 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
      *
      * @param stepName the step's id without its number
      */
-    public Optional<Outcome> check(String word, Direction direction) {
-        PlannedStep planned = plan.steps().stream()
-                .filter(step -> step.id().word().equals(word))
+    public Optional<Outcome> checkGuard(String stepName, Direction direction) {
+        PlannedStep plannedStep = plan.steps().stream()
+                .filter(step -> step.id().word().equals(stepName))
                 .findFirst()
                 .orElseThrow();
         Step step = direction == Direction.FORWARD
-                ? planned.apply()
-                : planned.undo().step().orElseThrow();
-        Position position = new Position(plan, plan.steps().indexOf(planned), direction);
+                ? plannedStep.apply()
+                : plannedStep.undo().step().orElseThrow();
+        Position position = new Position(plan, plan.steps().indexOf(plannedStep), direction);
         if (guard.findRisk(step, position).isEmpty()) {
-            throw new AssertionError(guard + " does not apply to " + word);
+            throw new AssertionError(guard + " does not apply to " + stepName);
         }
         Instant now = Instant.now();
         StepContext context =
-                new StepContext(StepDriver.RUN, planned.id(), direction, cluster, 1, now, now, Optional.empty(), notes);
+                new StepContext(StepDriver.RUN, plannedStep.id(), direction, cluster, 1, now, now, Optional.empty(), notes);
         return new DeletionGuards(List.of(guard)).check(step, position, context);
     }
 
     /** Returns the names of the guard's objections to the step. */
-    public List<String> listObjections(String word, Direction direction) {
-        return check(word, direction).stream()
+    public List<String> listObjections(String stepName, Direction direction) {
+        return checkGuard(stepName, direction).stream()
                 .flatMap(outcome -> StepObjections.listIn(outcome).stream())
                 .map(StepObjection::name)
                 .toList();
     }
 
     /** Polls the guard until it lets the step proceed. */
-    public void awaitConsent(String word, Direction direction) {
+    public void awaitConsent(String stepName, Direction direction) {
         await().atMost(Duration.ofMinutes(3))
                 .ignoreException(UnreachableKafkaException.class)
-                .until(() -> check(word, direction), Optional::isEmpty);
+                .until(() -> checkGuard(stepName, direction), Optional::isEmpty);
     }
 
     /** Accepts the named loss, as an operator's override does. */
@@ -76,11 +76,11 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
     }
 
     /** Deletes the step's nodes in the lab, and checks the guard before each poll of the provisioner. */
-    public void retire(String word) {
-        RetireNodes step = new LabSteps(plan, cluster).apply(word, RetireNodes.class);
+    public void retireNodes(String stepName) {
+        RetireNodes step = new LabSteps(plan, cluster).findStep(stepName, RetireNodes.class);
         Provisioner provisioner = TestLab.provisioner();
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> check(word, Direction.FORWARD).isEmpty()
+                .until(() -> checkGuard(stepName, Direction.FORWARD).isEmpty()
                         && step.nodes().stream()
                                 .map(node -> provisioner.retire(NodeOrder.of(cluster, step, node)))
                                 .toList()

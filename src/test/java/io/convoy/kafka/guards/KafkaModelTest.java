@@ -8,7 +8,7 @@ import io.convoy.execution.guard.ModelWorld;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
@@ -55,7 +55,7 @@ class KafkaModelTest {
         assertThat(listGuardedSteps(mirror)).containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old");
         assertThat(listGuardedSteps(stoppingMirrorFirst(mirror)))
                 .containsExactly("BACK provision-dc_new", "FORWARD stop-mirror", "FORWARD retire-dc_old");
-        assertThat(listGuardedSteps(SharedClusterPlanBuilder.build("fleet", PaymentsView.withControllersApart())))
+        assertThat(listGuardedSteps(SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.withDedicatedControllers())))
                 .containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old", "FORWARD leave-dc_old");
     }
 
@@ -91,17 +91,17 @@ class KafkaModelTest {
                 twoClusters("MirrorMaker, stopped first as in earlier releases", stoppingMirrorFirst(mirror)),
                 shared("forked ZooKeeper", ZooKeeperPlanTest.move(ServerMode.LEADER)),
                 shared("promoted ZooKeeper", ZooKeeperPlanTest.alone(promotion)),
-                shared("KRaft", PaymentsView.healthy()),
-                shared("KRaft with dedicated controllers", PaymentsView.withControllersApart()));
+                shared("KRaft", PaymentsClusterFixture.healthy()),
+                shared("KRaft with dedicated controllers", PaymentsClusterFixture.withDedicatedControllers()));
     }
 
-    private static Named<Function<Random, ModelWorld>> shared(String name, SharedClusterMigration move) {
-        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", move);
-        return Named.of(name, random -> new SharedClusterWorld(plan, move));
+    private static Named<Function<Random, ModelWorld>> shared(String name, SharedClusterMigration migration) {
+        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", migration);
+        return Named.of(name, random -> new SharedClusterWorld(plan, migration));
     }
 
     private static Named<Function<Random, ModelWorld>> twoClusters(String name, ChangePlan plan) {
-        Cluster cluster = PaymentsView.cluster();
+        Cluster cluster = PaymentsClusterFixture.cluster();
         return Named.of(name, random -> new TwoClusterWorld(plan, cluster, random));
     }
 

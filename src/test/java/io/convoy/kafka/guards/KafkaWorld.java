@@ -23,7 +23,7 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
     static final Outcome UNDER_WAY = Outcome.waiting("under way", Duration.ZERO);
 
     /** The tags of the steps that change no topic and no disk. */
-    private static final Set<String> WITHOUT_EFFECT = Set.of(
+    private static final Set<String> STEPS_WITHOUT_EFFECT = Set.of(
             "await-quiet",
             "await-writes",
             "check-partitions",
@@ -55,7 +55,7 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
     /**
      * Maps each piece of destroyed data to the names of the losses that cover it. Accepting any one of them is enough.
      */
-    private final Map<String, Set<String>> destroyed = new TreeMap<>();
+    private final Map<String, Set<String>> destroyedData = new TreeMap<>();
 
     KafkaWorld(ChangePlan plan, Cluster cluster) {
         this.plan = plan;
@@ -74,14 +74,14 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
 
     @Override
     public List<String> findLostData(Set<String> acceptedLosses) {
-        return destroyed.entrySet().stream()
+        return destroyedData.entrySet().stream()
                 .filter(data -> Collections.disjoint(data.getValue(), acceptedLosses))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    void recordLoss(String data, Set<String> names) {
-        destroyed.put(data, names);
+    void recordLoss(String data, Set<String> lossNames) {
+        destroyedData.put(data, lossNames);
     }
 
     /**
@@ -89,16 +89,16 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
      *
      * @param worstCaseLoss the name of the worst-case loss of the guard that protects the topic
      */
-    void recordLoss(SimulatedKafka.Topic topic, String wholeSide) {
-        Set<String> names = new HashSet<>(Set.of("topic:" + topic.name, wholeSide));
+    void recordLoss(SimulatedKafka.Topic topic, String worstCaseLoss) {
+        Set<String> lossNames = new HashSet<>(Set.of("topic:" + topic.name, worstCaseLoss));
         if (topic.name.startsWith("hr.")) {
-            names.add("hidden-topics:" + SimulatedKafka.HIDDEN_PATTERN);
+            lossNames.add("hidden-topics:" + SimulatedKafka.HIDDEN_PATTERN);
         }
-        recordLoss(topic.name + " with " + wholeSide, names);
+        recordLoss(topic.name + " with " + worstCaseLoss, lossNames);
     }
 
     static Outcome advanceWithoutEffect(Step step) {
-        if (!WITHOUT_EFFECT.contains(step.tag())) {
+        if (!STEPS_WITHOUT_EFFECT.contains(step.tag())) {
             throw new AssertionError("The model does not know the step " + step.tag());
         }
         return DONE;

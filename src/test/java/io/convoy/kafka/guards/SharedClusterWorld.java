@@ -37,8 +37,8 @@ final class SharedClusterWorld extends KafkaWorld {
     /** Maps each path of another application in the new ZooKeeper ensemble to whether the old ensemble also has it. */
     private final Map<String, Boolean> znodes = new TreeMap<>(Map.of("/neighbour", true));
 
-    SharedClusterWorld(ChangePlan plan, SharedClusterMigration move) {
-        super(plan, move.nodes().cluster());
+    SharedClusterWorld(ChangePlan plan, SharedClusterMigration migration) {
+        super(plan, migration.nodes().cluster());
         MovePartitions step = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .filter(MovePartitions.class::isInstance)
@@ -46,8 +46,8 @@ final class SharedClusterWorld extends KafkaWorld {
                 .findFirst()
                 .orElseThrow();
         newBrokers = step.destination();
-        kafka.up.addAll(step.source());
-        kafka.write(kafka.create("payments", step.source()));
+        kafka.liveBrokers.addAll(step.source());
+        kafka.writeRecord(kafka.createTopic("payments", step.source()));
     }
 
     @Override
@@ -56,18 +56,18 @@ final class SharedClusterWorld extends KafkaWorld {
     }
 
     @Override
-    public Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
+    public Outcome pollStep(Step step, StepContext context, JsonStepMemory memory) {
         if (step instanceof ProvisionNodes provision) {
-            kafka.up.addAll(listIds(provision.software(), provision.nodes()).stream()
+            kafka.liveBrokers.addAll(listBrokerIds(provision.software(), provision.nodes()).stream()
                     .filter(newBrokers::contains)
                     .toList());
             return DONE;
         }
-        if (step instanceof MovePartitions move) {
-            return moveFrom(move.source()) ? DONE : UNDER_WAY;
+        if (step instanceof MovePartitions moveStep) {
+            return moveTopicsOff(moveStep.source()) ? DONE : UNDER_WAY;
         }
-        if (step instanceof RetireNodes retire) {
-            return retire(listIds(retire.software(), retire.nodes()), retire.datacenter());
+        if (step instanceof RetireNodes retireStep) {
+            return retireBrokers(listBrokerIds(retireStep.software(), retireStep.nodes()), retireStep.datacenter());
         }
         if (step instanceof CleanMetadata) {
             znodes.values().removeIf(hasOriginal -> hasOriginal);
@@ -78,7 +78,7 @@ final class SharedClusterWorld extends KafkaWorld {
         return advanceWithoutEffect(step);
     }
 
-    private static List<Integer> listIds(String software, List<PlannedNode> nodes) {
+    private static List<Integer> listBrokerIds(String software, List<PlannedNode> nodes) {
         return software.equals(SharedClusterPlanBuilder.SOFTWARE)
                 ? nodes.stream().flatMap(node -> node.number().stream()).toList()
                 : List.of();
@@ -89,32 +89,32 @@ final class SharedClusterWorld extends KafkaWorld {
      *
      * @return whether the brokers held no visible topic before the call
      */
-    private boolean moveFrom(List<Integer> leaving) {
-        List<Integer> staying =
-                kafka.up.stream().filter(id -> !leaving.contains(id)).toList();
+    private boolean moveTopicsOff(List<Integer> leavingBrokers) {
+        List<Integer> remainingBrokers =
+                kafka.liveBrokers.stream().filter(id -> !leavingBrokers.contains(id)).toList();
         boolean isEmpty = true;
-        for (Topic topic : kafka.listVisible()) {
-            if (Collections.disjoint(topic.replicas, leaving)) {
+        for (Topic topic : kafka.listVisibleTopics()) {
+            if (Collections.disjoint(topic.replicas, leavingBrokers)) {
                 continue;
             }
             isEmpty = false;
-            if (kafka.hasLeader(topic) && !staying.isEmpty()) {
+            if (kafka.hasLeader(topic) && !remainingBrokers.isEmpty()) {
                 topic.replicas.clear();
-                topic.replicas.addAll(staying);
+                topic.replicas.addAll(remainingBrokers);
             }
         }
         return isEmpty;
     }
 
-    private Outcome retire(List<Integer> leaving, String datacenter) {
-        if (!moveFrom(leaving)) {
+    private Outcome retireBrokers(List<Integer> leavingBrokers, String datacenter) {
+        if (!moveTopicsOff(leavingBrokers)) {
             return UNDER_WAY;
         }
-        if (!Collections.disjoint(kafka.up, leaving)) {
-            kafka.stop(leaving);
+        if (!Collections.disjoint(kafka.liveBrokers, leavingBrokers)) {
+            kafka.stopBrokers(leavingBrokers);
             return UNDER_WAY;
         }
-        leaving.forEach(broker -> kafka.delete(broker).forEach(topic -> recordLoss(topic, "brokers:" + datacenter)));
+        leavingBrokers.forEach(broker -> kafka.deleteBroker(broker).forEach(topic -> recordLoss(topic, "brokers:" + datacenter)));
         return DONE;
     }
 
@@ -132,7 +132,7 @@ final class SharedClusterWorld extends KafkaWorld {
     }
 
     @Override
-    public void repair(Random random) {
+    public void repairFaults(Random random) {
         if (random.nextBoolean()) {
             kafka.restartBrokers();
         }

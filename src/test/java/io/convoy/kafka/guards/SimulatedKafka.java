@@ -32,11 +32,11 @@ final class SimulatedKafka implements ClusterContents {
     static final class Topic {
         final String name;
         final Set<Integer> replicas = new TreeSet<>();
-        long end;
-        long committed;
+        long endOffset;
+        long committedOffset;
 
         /** The offset up to which MirrorMaker has copied this topic to another cluster. */
-        long copied;
+        long copiedOffset;
 
         /** Whether a producer other than MirrorMaker has written to the topic. */
         boolean hasOwnRecords;
@@ -51,18 +51,18 @@ final class SimulatedKafka implements ClusterContents {
     }
 
     final Map<String, Topic> topics = new TreeMap<>();
-    final Set<Integer> up = new TreeSet<>();
+    final Set<Integer> liveBrokers = new TreeSet<>();
 
     /** The brokers that are down but still have their disks. */
-    final Set<Integer> down = new TreeSet<>();
+    final Set<Integer> stoppedBrokers = new TreeSet<>();
 
     /** The source offsets that MirrorMaker has recorded in this cluster. */
     final Map<PartitionId, Long> mirrorOffsets = new HashMap<>();
 
     boolean hasHidingAcl;
 
-    Topic create(String name, Collection<Integer> replicas) {
-        return topics.computeIfAbsent(name, any -> {
+    Topic createTopic(String name, Collection<Integer> replicas) {
+        return topics.computeIfAbsent(name, ignored -> {
             Topic topic = new Topic(name);
             topic.replicas.addAll(replicas);
             return topic;
@@ -71,61 +71,61 @@ final class SimulatedKafka implements ClusterContents {
 
     /** Creates a topic with one replica and one record, and returns a description of what happened. */
     String createOnOneBroker(boolean isHidden, Random random) {
-        if (up.isEmpty()) {
+        if (liveBrokers.isEmpty()) {
             return "no broker takes a topic";
         }
         hasHidingAcl |= isHidden;
-        Topic topic = create((isHidden ? "hr.t" : "t") + random.nextInt(1_000_000), List.of(pick(up, random)));
-        write(topic);
+        Topic topic = createTopic((isHidden ? "hr.t" : "t") + random.nextInt(1_000_000), List.of(pickRandom(liveBrokers, random)));
+        writeRecord(topic);
         return "created " + topic.name + " on " + topic.replicas;
     }
 
-    void write(Topic topic) {
+    void writeRecord(Topic topic) {
         if (hasLeader(topic)) {
-            topic.end++;
+            topic.endOffset++;
             topic.hasOwnRecords = true;
         }
     }
 
     String killBroker(Random random) {
-        if (up.isEmpty()) {
+        if (liveBrokers.isEmpty()) {
             return "no broker is up";
         }
-        int broker = pick(up, random);
-        stop(List.of(broker));
+        int broker = pickRandom(liveBrokers, random);
+        stopBrokers(List.of(broker));
         return "broker " + broker + " died";
     }
 
-    void stop(Collection<Integer> brokers) {
-        List.copyOf(brokers).stream().filter(up::remove).forEach(down::add);
+    void stopBrokers(Collection<Integer> brokers) {
+        List.copyOf(brokers).stream().filter(liveBrokers::remove).forEach(stoppedBrokers::add);
     }
 
     void restartBrokers() {
-        up.addAll(down);
-        down.clear();
+        liveBrokers.addAll(stoppedBrokers);
+        stoppedBrokers.clear();
     }
 
     /** Deletes a broker's disk, and returns the topics that lose their last replica. */
-    List<Topic> delete(int broker) {
-        up.remove(broker);
-        down.remove(broker);
+    List<Topic> deleteBroker(int broker) {
+        liveBrokers.remove(broker);
+        stoppedBrokers.remove(broker);
         topics.values().forEach(topic -> topic.replicas.remove(broker));
-        List<Topic> gone = topics.values().stream()
+        List<Topic> lostTopics = topics.values().stream()
                 .filter(topic -> topic.replicas.isEmpty())
                 .toList();
-        topics.values().removeAll(gone);
-        return gone;
+        topics.values().removeAll(lostTopics);
+        return lostTopics;
     }
 
     boolean hasLeader(Topic topic) {
-        return !Collections.disjoint(topic.replicas, up);
+        return !Collections.disjoint(topic.replicas, liveBrokers);
     }
 
-    List<Topic> listVisible() {
+    List<Topic> listVisibleTopics() {
         return topics.values().stream().filter(topic -> !isHidden(topic.name)).toList();
     }
 
-    static <T> T pick(Collection<T> choices, Random random) {
+    static <T> T pickRandom(Collection<T> choices, Random random) {
         return List.copyOf(choices).get(random.nextInt(choices.size()));
     }
 
@@ -135,12 +135,12 @@ final class SimulatedKafka implements ClusterContents {
 
     @Override
     public LiveBrokers readBrokers() {
-        if (up.isEmpty()) {
+        if (liveBrokers.isEmpty()) {
             throw new UnreachableKafkaException("No broker is up");
         }
         return new LiveBrokers(
                 "simulated",
-                up.stream()
+                liveBrokers.stream()
                         .map(id -> new LiveBroker(new BrokerId(id), "broker-" + id, 9092, Optional.empty()))
                         .toList());
     }
@@ -149,20 +149,20 @@ final class SimulatedKafka implements ClusterContents {
     public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects) {
         readBrokers();
         List<BrokerLogs> logs = brokers.stream().map(this::readLogDirectories).toList();
-        Set<String> hidden = Stream.concat(
+        Set<String> hiddenTopics = Stream.concat(
                         suspects.stream(), logs.stream().flatMap(broker -> broker.bytesByTopic().keySet().stream()))
                 .filter(this::isHidden)
                 .collect(Collectors.toSet());
-        return new TopicVisibility(logs, hidden, hasHidingAcl ? Set.of(HIDDEN_PATTERN) : Set.of());
+        return new TopicVisibility(logs, hiddenTopics, hasHidingAcl ? Set.of(HIDDEN_PATTERN) : Set.of());
     }
 
     private BrokerLogs readLogDirectories(int broker) {
-        return up.contains(broker)
+        return liveBrokers.contains(broker)
                 ? new BrokerLogs(
                         broker,
                         topics.values().stream()
                                 .filter(topic -> topic.replicas.contains(broker))
-                                .collect(Collectors.toMap(topic -> topic.name, topic -> topic.end)),
+                                .collect(Collectors.toMap(topic -> topic.name, topic -> topic.endOffset)),
                         Optional.empty())
                 : new BrokerLogs(broker, Map.of(), Optional.of("down"));
     }
@@ -170,10 +170,10 @@ final class SimulatedKafka implements ClusterContents {
     @Override
     public Map<PartitionId, LogSpan> readLogs() {
         readBrokers();
-        if (!listVisible().stream().allMatch(this::hasLeader)) {
+        if (!listVisibleTopics().stream().allMatch(this::hasLeader)) {
             throw new UnreachableKafkaException("A partition has no leader");
         }
-        return listVisible().stream().collect(Collectors.toMap(Topic::partition, topic -> new LogSpan(0, topic.end)));
+        return listVisibleTopics().stream().collect(Collectors.toMap(Topic::partition, topic -> new LogSpan(0, topic.endOffset)));
     }
 
     @Override
@@ -183,9 +183,9 @@ final class SimulatedKafka implements ClusterContents {
                 "app",
                 0,
                 Set.of(),
-                listVisible().stream()
-                        .filter(topic -> topic.committed > 0)
-                        .collect(Collectors.toMap(Topic::partition, topic -> topic.committed))));
+                listVisibleTopics().stream()
+                        .filter(topic -> topic.committedOffset > 0)
+                        .collect(Collectors.toMap(Topic::partition, topic -> topic.committedOffset))));
     }
 
     @Override
@@ -201,7 +201,7 @@ final class SimulatedKafka implements ClusterContents {
 
     @Override
     public Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source) {
-        return listVisible().stream()
+        return listVisibleTopics().stream()
                 .filter(topic -> topic.hasOwnRecords && partitions.contains(topic.partition()))
                 .map(topic -> topic.name)
                 .collect(Collectors.toSet());

@@ -13,7 +13,7 @@ import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.MigrationNodes;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.ProvisionerSelector;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** When a cluster that cannot be read may be deleted all the same. */
 class TeardownTest {
 
-    private static final Cluster CLUSTER = PaymentsView.cluster();
+    private static final Cluster CLUSTER = PaymentsClusterFixture.cluster();
     private static final RetireNodes STEP =
             new RetireNodes("dc_old", "kafka", "4.3.1", MigrationNodes.of(CLUSTER).sourceNodes());
     private static final Supplier<Optional<Outcome>> HOLDS = Optional::empty;

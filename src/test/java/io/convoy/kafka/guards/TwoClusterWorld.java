@@ -43,130 +43,130 @@ final class TwoClusterWorld extends KafkaWorld {
     /** The number of polls for which the order to delete brokers still waits for the operator. */
     private int pollsUntilStop;
 
-    private boolean isOrdered;
+    private boolean isDeletionOrdered;
     private boolean isMirroring;
 
     TwoClusterWorld(ChangePlan plan, Cluster cluster, Random random) {
         super(plan, cluster);
         run = TwoClusterRun.of(plan).orElseThrow();
         pollsUntilStop = random.nextInt(3);
-        source.up.addAll(BROKERS);
-        source.write(source.create("payments", BROKERS));
+        source.liveBrokers.addAll(BROKERS);
+        source.writeRecord(source.createTopic("payments", BROKERS));
     }
 
     @Override
     public List<DeletionGuard> guards() {
-        ProvisionerSelector provisioners = new ProvisionerSelector(() -> new ObservingProvisioner(this::look));
+        ProvisionerSelector provisioners = new ProvisionerSelector(() -> new ObservingProvisioner(this::readNodeState));
         if (!run.isMirrored()) {
             return List.of(new DrainedClusterGuard(this, provisioners));
         }
         return List.of(
                 new MirrorRollbackGuard(this, provisioners),
                 new MirroredSourceGuard(this, provisioners, (cluster, now) -> {
-                    copy();
+                    mirrorRecords();
                     return Optional.empty();
                 }));
     }
 
     @Override
-    public Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
+    public Outcome pollStep(Step step, StepContext context, JsonStepMemory memory) {
         if (step instanceof ProvisionNodes provision) {
             isMirroring = provision.software().equals(MirrorSettings.SOFTWARE);
             if (!isMirroring) {
-                destination.up.addAll(BROKERS);
+                destination.liveBrokers.addAll(BROKERS);
             }
         } else if (step instanceof MakeTopics) {
             DestinationInUse.recordIn(context.notes());
-            source.listVisible().forEach(topic -> destination.create(topic.name, BROKERS));
+            source.listVisibleTopics().forEach(topic -> destination.createTopic(topic.name, BROKERS));
         } else if (step instanceof MirrorTopics) {
-            copy();
+            mirrorRecords();
         } else if (step instanceof DrainTopics drain) {
-            consume(side(drain.datacenter()));
+            consumeAll(clusterIn(drain.datacenter()));
         } else if (step instanceof AwaitQuiet) {
             EndOffsets.observe(run.source(), source.readLogs(), Set.of(), context);
         } else if (step instanceof DropTopics) {
-            destination.listVisible().stream()
+            destination.listVisibleTopics().stream()
                     .filter(topic -> source.topics.containsKey(topic.name))
                     .forEach(topic -> {
                         destination.topics.remove(topic.name);
-                        destroy(topic, run.destination());
+                        recordTopicDeletion(topic, run.destination());
                     });
         } else if (TwoClusterRun.stopsMirror(step)) {
             isMirroring = false;
         } else {
-            return step instanceof RetireNodes retire ? retire(retire.datacenter()) : advanceWithoutEffect(step);
+            return step instanceof RetireNodes retireStep ? retireBrokers(retireStep.datacenter()) : advanceWithoutEffect(step);
         }
         return DONE;
     }
 
     /** Stops all brokers in one poll, and then deletes one disk per poll. */
-    private Outcome retire(String datacenter) {
-        SimulatedKafka side = side(datacenter);
-        isOrdered = true;
+    private Outcome retireBrokers(String datacenter) {
+        SimulatedKafka kafka = clusterIn(datacenter);
+        isDeletionOrdered = true;
         if (pollsUntilStop-- > 0) {
             return UNDER_WAY;
         }
-        side.stop(BROKERS);
-        side.down.stream().findFirst().ifPresent(broker -> side.delete(broker)
-                .forEach(topic -> destroy(topic, datacenter)));
-        return side.down.isEmpty() ? DONE : UNDER_WAY;
+        kafka.stopBrokers(BROKERS);
+        kafka.stoppedBrokers.stream().findFirst().ifPresent(broker -> kafka.deleteBroker(broker)
+                .forEach(topic -> recordTopicDeletion(topic, datacenter)));
+        return kafka.stoppedBrokers.isEmpty() ? DONE : UNDER_WAY;
     }
 
-    private void destroy(Topic topic, String datacenter) {
-        boolean isOnlyCopy = datacenter.equals(run.source()) ? topic.copied < topic.end : topic.hasOwnRecords;
-        if (run.isMirrored() ? isOnlyCopy : topic.committed < topic.end) {
+    private void recordTopicDeletion(Topic topic, String datacenter) {
+        boolean isOnlyCopy = datacenter.equals(run.source()) ? topic.copiedOffset < topic.endOffset : topic.hasOwnRecords;
+        if (run.isMirrored() ? isOnlyCopy : topic.committedOffset < topic.endOffset) {
             recordLoss(topic, "cluster:" + datacenter);
         }
     }
 
-    private void copy() {
-        if (!isMirroring || destination.up.isEmpty()) {
+    private void mirrorRecords() {
+        if (!isMirroring || destination.liveBrokers.isEmpty()) {
             return;
         }
-        source.listVisible().stream()
-                .filter(topic -> source.hasLeader(topic) && topic.copied < topic.end)
+        source.listVisibleTopics().stream()
+                .filter(topic -> source.hasLeader(topic) && topic.copiedOffset < topic.endOffset)
                 .forEach(topic -> {
-                    destination.create(topic.name, BROKERS).end += topic.end - topic.copied;
-                    topic.copied = topic.end;
-                    destination.mirrorOffsets.put(topic.partition(), topic.end);
+                    destination.createTopic(topic.name, BROKERS).endOffset += topic.endOffset - topic.copiedOffset;
+                    topic.copiedOffset = topic.endOffset;
+                    destination.mirrorOffsets.put(topic.partition(), topic.endOffset);
                 });
     }
 
-    private static void consume(SimulatedKafka side) {
-        side.listVisible().stream().filter(side::hasLeader).forEach(topic -> topic.committed = topic.end);
+    private static void consumeAll(SimulatedKafka kafka) {
+        kafka.listVisibleTopics().stream().filter(kafka::hasLeader).forEach(topic -> topic.committedOffset = topic.endOffset);
     }
 
     @Override
     public String injectFault(Random random, Position position) {
         // Clients learn of the destination only after its topics exist.
         String datacenter = !destination.topics.isEmpty() && random.nextBoolean() ? run.destination() : run.source();
-        SimulatedKafka side = side(datacenter);
+        SimulatedKafka kafka = clusterIn(datacenter);
         // This is a documented limit: once the deletion is ordered and a broker has stopped, a failed read no longer
         // blocks it.
-        if (isOrdered && !side.down.isEmpty()) {
+        if (isDeletionOrdered && !kafka.stoppedBrokers.isEmpty()) {
             return "none";
         }
         return datacenter + ": "
                 + switch (random.nextInt(5)) {
-                    case 0 -> side.killBroker(random);
-                    case 1 -> side.createOnOneBroker(false, random);
-                    case 2 -> side.createOnOneBroker(true, random);
+                    case 0 -> kafka.killBroker(random);
+                    case 1 -> kafka.createOnOneBroker(false, random);
+                    case 2 -> kafka.createOnOneBroker(true, random);
                     default -> {
-                        side.topics.values().forEach(side::write);
+                        kafka.topics.values().forEach(kafka::writeRecord);
                         yield "late write";
                     }
                 };
     }
 
     @Override
-    public void repair(Random random) {
-        for (SimulatedKafka side : List.of(source, destination)) {
-            side.hasHidingAcl &= random.nextBoolean();
+    public void repairFaults(Random random) {
+        for (SimulatedKafka kafka : List.of(source, destination)) {
+            kafka.hasHidingAcl &= random.nextBoolean();
             if (random.nextBoolean()) {
-                side.restartBrokers();
+                kafka.restartBrokers();
             }
             if (random.nextBoolean()) {
-                consume(side);
+                consumeAll(kafka);
             }
         }
     }
@@ -186,20 +186,20 @@ final class TwoClusterWorld extends KafkaWorld {
 
     @Override
     public ClusterContents openSide(Cluster cluster, String datacenter) {
-        return side(datacenter);
+        return clusterIn(datacenter);
     }
 
-    private SimulatedKafka side(String datacenter) {
+    private SimulatedKafka clusterIn(String datacenter) {
         return datacenter.equals(run.source()) ? source : destination;
     }
 
     /** Returns the state of the ordered node. The inventory's node names end with the broker id. */
-    private ProvisionState look(NodeOrder order) {
-        SimulatedKafka side = side(order.placement().datacenter());
+    private ProvisionState readNodeState(NodeOrder order) {
+        SimulatedKafka kafka = clusterIn(order.placement().datacenter());
         int broker = Integer.parseInt(order.node().replaceFirst(".*-", ""));
-        if (side.up.contains(broker)) {
+        if (kafka.liveBrokers.contains(broker)) {
             return new ProvisionState.Present("");
         }
-        return side.down.contains(broker) ? new ProvisionState.Stopped("") : new ProvisionState.Absent();
+        return kafka.stoppedBrokers.contains(broker) ? new ProvisionState.Stopped("") : new ProvisionState.Absent();
     }
 }

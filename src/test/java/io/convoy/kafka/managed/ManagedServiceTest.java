@@ -8,7 +8,7 @@ import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +86,7 @@ class ManagedServiceTest {
         return new KafkaView(
                 clusterId,
                 List.of(new LiveBroker(broker, host, 9092, Optional.empty())),
-                List.of(PaymentsView.partition(0, 1)),
+                List.of(PaymentsClusterFixture.partition(0, 1)),
                 List.of(new Disk(broker, directory, 0, Optional.empty(), Optional.empty(), Optional.empty())));
     }
 }

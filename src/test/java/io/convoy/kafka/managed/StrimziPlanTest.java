@@ -11,7 +11,7 @@ import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
@@ -41,7 +41,7 @@ class StrimziPlanTest {
 
     @Test
     void whatTheOperatorWouldUndoIsListedAndWhatCannotBeSafeBlocks() {
-        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", PaymentsView.whoseFileSays(LISTENERS));
+        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.withBrokerSettings(LISTENERS));
 
         assertThat(subjects(plan, Severity.BLOCKER))
                 .containsExactly("brokers", "certificates", "broker ids", "controllers");
@@ -54,18 +54,18 @@ class StrimziPlanTest {
 
     @Test
     void cruiseControlIsNamedWhereItMeasures() {
-        SharedClusterMigration move = PaymentsView.whoseFileSays(LISTENERS);
-        KafkaView view = withMetrics(move.observed().orElseThrow());
+        SharedClusterMigration migration = PaymentsClusterFixture.withBrokerSettings(LISTENERS);
+        KafkaView view = withMetrics(migration.observed().orElseThrow());
 
         ChangePlan plan = SharedClusterPlanBuilder.build(
                 "fleet",
                 new SharedClusterMigration(
-                        move.nodes(),
+                        migration.nodes(),
                         Optional.of(view),
-                        move.quorum(),
-                        move.zookeeper(),
-                        move.sourceConfiguration(),
-                        move.traffic()));
+                        migration.quorum(),
+                        migration.zookeeper(),
+                        migration.sourceConfiguration(),
+                        migration.traffic()));
 
         assertThat(subjects(plan, Severity.WARNING)).endsWith("Cruise Control");
     }
@@ -83,14 +83,14 @@ class StrimziPlanTest {
     @Test
     void clientsMayLeaveItAndThePlanSaysHowTheOldClusterEnds() throws IOException {
         TwoClusterMigration usual = TwoClustersTest.move();
-        TwoClusterMigration move = new TwoClusterMigration(
+        TwoClusterMigration migration = new TwoClusterMigration(
                 new MigrationNodes(
                         imported("strimzi.yaml"),
                         usual.nodes().source(),
                         usual.nodes().destination()),
                 usual.sourceState());
 
-        assertThat(List.of(DrainOutPlanBuilder.build("fleet", move), MirrorMakerPlanBuilder.build("fleet", move)))
+        assertThat(List.of(DrainOutPlanBuilder.build("fleet", migration), MirrorMakerPlanBuilder.build("fleet", migration)))
                 .allSatisfy(plan -> {
                     assertThat(plan.isBlocked()).isFalse();
                     assertThat(plan.findings())
@@ -106,11 +106,11 @@ class StrimziPlanTest {
     @Test
     void whatCruiseControlMeasuresStaysBehindWithoutAWord() {
         SourceState seen = TwoClustersTest.move().sourceState().orElseThrow();
-        TwoClusterMigration move = new TwoClusterMigration(
+        TwoClusterMigration migration = new TwoClusterMigration(
                 TwoClustersTest.move().nodes(),
                 Optional.of(new SourceState(withMetrics(seen.view()), seen.topics(), seen.consumption())));
 
-        assertThat(subjects(MirrorMakerPlanBuilder.build("fleet", move), Severity.WARNING))
+        assertThat(subjects(MirrorMakerPlanBuilder.build("fleet", migration), Severity.WARNING))
                 .doesNotContain("topics that stay");
     }
 
@@ -135,7 +135,7 @@ class StrimziPlanTest {
                 .readFleet(Files.readAllBytes(Path.of("inventory", "samples", sample)), ImportFormat.STRIMZI, "strimzi")
                 .clusters()
                 .get(0);
-        Cluster payments = PaymentsView.cluster();
+        Cluster payments = PaymentsClusterFixture.cluster();
         return new KafkaCluster(
                 read.profile(), payments.datacenters(), payments.access(), payments.target(), read.metadata());
     }

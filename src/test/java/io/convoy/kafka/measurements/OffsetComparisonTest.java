@@ -2,7 +2,7 @@ package io.convoy.kafka.measurements;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.execution.store.Remembered;
+import io.convoy.execution.store.StepMemoryRoundTrip;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -107,7 +107,7 @@ class OffsetComparisonTest {
         OffsetSnapshot snapshot = snapshot(topics, Map.of());
 
         OffsetComparison comparison = new OffsetComparison(
-                "the cluster", Optional.of(Remembered.again(snapshot, OffsetSnapshot.class)), snapshot);
+                "the cluster", Optional.of(StepMemoryRoundTrip.writeAndReadBack(snapshot, OffsetSnapshot.class)), snapshot);
 
         assertThat(comparison.measureTopics(List.of()).rows()).hasSize(3_334);
         assertThat(comparison.summarize().get(0)).contains("200040 of 200040 replicas");

@@ -94,8 +94,8 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
         return new BenchmarkCluster(name + ", half of the partitions are there", states, sides);
     }
 
-    public ReassignmentRequest request(AssignmentDecision settled) {
-        return new ReassignmentRequest(partitions, sides, settled, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
+    public ReassignmentRequest request(AssignmentDecision decision) {
+        return new ReassignmentRequest(partitions, sides, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
     }
 
     public ReassignmentRequest request(Traffic traffic) {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class BrokerTraffic implements AutoCloseable {
 
-    private static final long LOOK_AGAIN_MILLIS = 50;
+    private static final long SAMPLE_INTERVAL_MILLIS = 50;
 
     /**
      * Matches a connection to a broker. The groups are the local port, the broker's address and the id of the
@@ -33,88 +33,88 @@ final class BrokerTraffic implements AutoCloseable {
     private static final Pattern RECEIVED = Pattern.compile("\\bbytes_received:(\\d+)");
 
     /** The address of each broker, keyed by its process id. */
-    private final Map<Long, String> brokers;
+    private final Map<Long, String> addressesByPid;
 
-    private final Map<String, Way> connections = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor();
+    private final Map<String, ConnectionBytes> connections = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
 
-    private BrokerTraffic(Map<Long, String> brokers) {
-        this.brokers = Map.copyOf(brokers);
+    private BrokerTraffic(Map<Long, String> addressesByPid) {
+        this.addressesByPid = Map.copyOf(addressesByPid);
     }
 
     /** The byte counters of one connection, seen from the broker that opened it. */
-    private record Way(String opener, String other, long sent, long received) {}
+    private record ConnectionBytes(String client, String server, long sent, long received) {}
 
     /** A direction of traffic: the sender's and the receiver's address. */
-    record Pair(String from, String to) implements Comparable<Pair> {
+    record AddressPair(String from, String to) implements Comparable<AddressPair> {
 
         @Override
-        public int compareTo(Pair another) {
-            return (from + ">" + to).compareTo(another.from + ">" + another.to);
+        public int compareTo(AddressPair other) {
+            return (from + ">" + to).compareTo(other.from + ">" + other.to);
         }
     }
 
-    static BrokerTraffic between(Map<Long, String> brokers) {
-        BrokerTraffic traffic = new BrokerTraffic(brokers);
-        traffic.look();
-        var unused = traffic.looks.scheduleWithFixedDelay(
-                traffic::look, LOOK_AGAIN_MILLIS, LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    static BrokerTraffic startMeasuring(Map<Long, String> addressesByPid) {
+        BrokerTraffic traffic = new BrokerTraffic(addressesByPid);
+        traffic.sampleSockets();
+        var unused = traffic.sampler.scheduleWithFixedDelay(
+                traffic::sampleSockets, SAMPLE_INTERVAL_MILLIS, SAMPLE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         return traffic;
     }
 
     /** Returns the bytes sent in each direction, counted from the opening of every sampled connection. */
-    synchronized Map<Pair, Long> bytes() {
-        look();
-        Map<Pair, Long> bytes = new TreeMap<>();
-        connections.values().forEach(way -> {
-            bytes.merge(new Pair(way.opener(), way.other()), way.sent(), Long::sum);
-            bytes.merge(new Pair(way.other(), way.opener()), way.received(), Long::sum);
+    synchronized Map<AddressPair, Long> readBytes() {
+        sampleSockets();
+        Map<AddressPair, Long> bytes = new TreeMap<>();
+        connections.values().forEach(connection -> {
+            bytes.merge(new AddressPair(connection.client(), connection.server()), connection.sent(), Long::sum);
+            bytes.merge(new AddressPair(connection.server(), connection.client()), connection.received(), Long::sum);
         });
         return bytes;
     }
 
-    static long sum(Map<Pair, Long> bytes, BiPredicate<String, String> fromTo) {
+    static long sumBytes(Map<AddressPair, Long> bytes, BiPredicate<String, String> addressFilter) {
         return bytes.entrySet().stream()
                 .filter(entry ->
-                        fromTo.test(entry.getKey().from(), entry.getKey().to()))
+                        addressFilter.test(entry.getKey().from(), entry.getKey().to()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
     }
 
-    private synchronized void look() {
+    private synchronized void sampleSockets() {
         try {
-            Process sockets = new ProcessBuilder(List.of("ss", "-tniOHp", "( dport = :9092 or dport = :9093 )"))
+            Process process = new ProcessBuilder(List.of("ss", "-tniOHp", "( dport = :9092 or dport = :9093 )"))
                     .redirectErrorStream(true)
                     .start();
-            try (BufferedReader lines = sockets.inputReader()) {
-                lines.lines().forEach(this::note);
+            try (BufferedReader lines = process.inputReader()) {
+                lines.lines().forEach(this::recordSocket);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("ss of iproute2 is needed to count bytes", e);
         }
     }
 
-    private void note(String line) {
+    private void recordSocket(String line) {
         Matcher connection = CONNECTION.matcher(line);
         if (!connection.matches()) {
             return;
         }
-        String opener = brokers.get(Long.valueOf(connection.group(3)));
-        String other = connection.group(2);
-        if (opener != null && brokers.containsValue(other)) {
+        String client = addressesByPid.get(Long.valueOf(connection.group(3)));
+        String server = connection.group(2);
+        if (client != null && addressesByPid.containsValue(server)) {
             connections.put(
-                    connection.group(1) + " " + opener + " " + other,
-                    new Way(opener, other, number(SENT, line), number(RECEIVED, line)));
+                    connection.group(1) + " " + client + " " + server,
+                    new ConnectionBytes(client, server, parseCounter(SENT, line), parseCounter(RECEIVED, line)));
         }
     }
 
-    private static long number(Pattern pattern, String line) {
+    private static long parseCounter(Pattern pattern, String line) {
         Matcher matcher = pattern.matcher(line);
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     }
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        sampler.shutdownNow();
     }
 }

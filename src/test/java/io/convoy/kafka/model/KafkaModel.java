@@ -23,20 +23,20 @@ public final class KafkaModel {
 
     private final Map<PartitionId, PartitionState> partitions = new TreeMap<>();
     private final Set<BrokerId> sources = new HashSet<>();
-    private final Consumer<PartitionState> witness;
-    private final Map<PartitionId, Integer> copies = new HashMap<>();
-    private long bytesAcross;
-    private long bytesInside;
+    private final Consumer<PartitionState> stateListener;
+    private final Map<PartitionId, Integer> copyCounts = new HashMap<>();
+    private long bytesAcrossLink;
+    private long bytesInsideDestination;
 
     /**
      * Creates a model.
      *
      * @param stateListener receives every new state of every partition
      */
-    public KafkaModel(Collection<PartitionState> before, SourceAndDestination sides, Consumer<PartitionState> witness) {
-        before.forEach(state -> partitions.put(state.id(), state));
+    public KafkaModel(Collection<PartitionState> initialStates, SourceAndDestination sides, Consumer<PartitionState> stateListener) {
+        initialStates.forEach(state -> partitions.put(state.id(), state));
         sides.sources().forEach(broker -> sources.add(broker.id()));
-        this.witness = witness;
+        this.stateListener = stateListener;
     }
 
     public List<PartitionState> partitions() {
@@ -47,96 +47,96 @@ public final class KafkaModel {
         return Optional.ofNullable(partitions.get(id)).orElseThrow();
     }
 
-    public int copies(PartitionId id) {
-        return copies.getOrDefault(id, 0);
+    public int copyCount(PartitionId id) {
+        return copyCounts.getOrDefault(id, 0);
     }
 
-    public long bytesAcross() {
-        return bytesAcross;
+    public long bytesAcrossLink() {
+        return bytesAcrossLink;
     }
 
-    public long bytesInside() {
-        return bytesInside;
+    public long bytesInsideDestination() {
+        return bytesInsideDestination;
     }
 
-    public void carryOut(List<ReassignmentOperation> moves) {
-        moves.forEach(move -> carryOut(move, move.partitions()));
+    public void execute(List<ReassignmentOperation> operations) {
+        operations.forEach(operation -> execute(operation, operation.partitions()));
     }
 
     /** Begins and completes the operation for the given subset of its partitions. */
-    public void carryOut(ReassignmentOperation move, Collection<PartitionId> some) {
-        begin(move, some);
-        some.forEach(this::end);
+    public void execute(ReassignmentOperation operation, Collection<PartitionId> partitionIds) {
+        beginOperation(operation, partitionIds);
+        partitionIds.forEach(this::completeReassignment);
     }
 
     /** Begins the operation for the given partitions. A reassignment stays in progress until it is completed. */
-    public void begin(ReassignmentOperation move, Collection<PartitionId> some) {
-        for (PartitionId id : some) {
-            move.match(
-                    add -> reassign(id, add.replicas().findReplicas(id).orElseThrow()),
-                    elect -> elect(
+    public void beginOperation(ReassignmentOperation operation, Collection<PartitionId> partitionIds) {
+        for (PartitionId id : partitionIds) {
+            operation.match(
+                    add -> startReassignment(id, add.replicas().findReplicas(id).orElseThrow()),
+                    elect -> electLeader(
                             id, Optional.ofNullable(elect.leaders().get(id)).orElseThrow()),
-                    finish -> reassign(id, finish.replicas().findReplicas(id).orElseThrow()));
+                    finish -> startReassignment(id, finish.replicas().findReplicas(id).orElseThrow()));
         }
     }
 
-    private boolean reassign(PartitionId id, List<BrokerId> wanted) {
+    private boolean startReassignment(PartitionId id, List<BrokerId> targetReplicas) {
         PartitionState state = partition(id);
-        List<BrokerId> present = state.replicas().existing();
-        Set<BrokerId> adding = new HashSet<>(wanted);
-        present.forEach(adding::remove);
-        List<BrokerId> assigned = new ArrayList<>(wanted);
-        present.stream().filter(broker -> !wanted.contains(broker)).forEach(assigned::add);
-        Set<BrokerId> removing = new HashSet<>(present);
-        wanted.forEach(removing::remove);
-        Replicas before = state.replicas();
-        Set<BrokerId> inSync = new HashSet<>(before.inSync());
+        List<BrokerId> currentReplicas = state.replicas().existing();
+        Set<BrokerId> adding = new HashSet<>(targetReplicas);
+        currentReplicas.forEach(adding::remove);
+        List<BrokerId> assigned = new ArrayList<>(targetReplicas);
+        currentReplicas.stream().filter(broker -> !targetReplicas.contains(broker)).forEach(assigned::add);
+        Set<BrokerId> removing = new HashSet<>(currentReplicas);
+        targetReplicas.forEach(removing::remove);
+        Replicas oldReplicas = state.replicas();
+        Set<BrokerId> inSync = new HashSet<>(oldReplicas.inSync());
         inSync.retainAll(assigned);
-        become(state, new Replicas(assigned, before.leader(), inSync, adding, removing));
+        updateReplicas(state, new Replicas(assigned, oldReplicas.leader(), inSync, adding, removing));
         return true;
     }
 
-    private boolean elect(PartitionId id, BrokerId leader) {
-        Replicas before = partition(id).replicas();
-        assertThat(before.assigned().get(0))
+    private boolean electLeader(PartitionId id, BrokerId leader) {
+        Replicas oldReplicas = partition(id).replicas();
+        assertThat(oldReplicas.assigned().get(0))
                 .as("%s prefers what is elected", id)
                 .isEqualTo(leader);
-        assertThat(before.inSync()).as("%s elects what is in sync", id).contains(leader);
-        become(
+        assertThat(oldReplicas.inSync()).as("%s elects what is in sync", id).contains(leader);
+        updateReplicas(
                 partition(id),
                 new Replicas(
-                        before.assigned(), Optional.of(leader), before.inSync(), before.adding(), before.removing()));
+                        oldReplicas.assigned(), Optional.of(leader), oldReplicas.inSync(), oldReplicas.adding(), oldReplicas.removing()));
         return true;
     }
 
     /** Completes the partition's reassignment, as if all new replicas had caught up. */
-    public void end(PartitionId id) {
-        Replicas before = partition(id).replicas();
-        before.adding().forEach(broker -> copy(partition(id)));
-        List<BrokerId> assigned = before.assigned().stream()
-                .filter(broker -> !before.removing().contains(broker))
+    public void completeReassignment(PartitionId id) {
+        Replicas oldReplicas = partition(id).replicas();
+        oldReplicas.adding().forEach(broker -> recordCopy(partition(id)));
+        List<BrokerId> assigned = oldReplicas.assigned().stream()
+                .filter(broker -> !oldReplicas.removing().contains(broker))
                 .toList();
-        Set<BrokerId> inSync = new HashSet<>(before.inSync());
-        inSync.addAll(before.adding());
+        Set<BrokerId> inSync = new HashSet<>(oldReplicas.inSync());
+        inSync.addAll(oldReplicas.adding());
         inSync.retainAll(assigned);
-        Optional<BrokerId> leader = before.leader()
+        Optional<BrokerId> leader = oldReplicas.leader()
                 .filter(assigned::contains)
                 .or(() -> assigned.stream().filter(inSync::contains).findFirst());
-        become(partition(id), Replicas.withoutReassignment(assigned, leader, inSync));
+        updateReplicas(partition(id), Replicas.withoutReassignment(assigned, leader, inSync));
     }
 
-    private void copy(PartitionState state) {
-        copies.merge(state.id(), 1, Integer::sum);
+    private void recordCopy(PartitionState state) {
+        copyCounts.merge(state.id(), 1, Integer::sum);
         if (state.replicas().leader().filter(sources::contains).isPresent()) {
-            bytesAcross += state.size().bytes();
+            bytesAcrossLink += state.size().bytes();
         } else {
-            bytesInside += state.size().bytes();
+            bytesInsideDestination += state.size().bytes();
         }
     }
 
-    private void become(PartitionState state, Replicas replicas) {
-        PartitionState now = new PartitionState(state.id(), replicas, state.size(), state.minInSync());
-        partitions.put(state.id(), now);
-        witness.accept(now);
+    private void updateReplicas(PartitionState state, Replicas replicas) {
+        PartitionState newState = new PartitionState(state.id(), replicas, state.size(), state.minInSync());
+        partitions.put(state.id(), newState);
+        stateListener.accept(newState);
     }
 }

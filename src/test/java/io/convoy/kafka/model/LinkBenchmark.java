@@ -8,7 +8,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.BrokerTraffic.Pair;
+import io.convoy.kafka.model.BrokerTraffic.AddressPair;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.KafkaWitnessReport;
 import io.convoy.lab.kafkaclients.TopicLoader;
@@ -36,12 +36,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class LinkBenchmark {
 
-    private static final ByteSize DATA = ByteSize.parse("240MiB");
-    private static final List<Integer> OLD = List.of(1, 2, 3);
-    private static final List<Integer> FRESH = List.of(101, 102, 103);
+    private static final ByteSize DATA_SIZE = ByteSize.parse("240MiB");
+    private static final List<Integer> OLD_BROKERS = List.of(1, 2, 3);
+    private static final List<Integer> NEW_BROKERS = List.of(101, 102, 103);
     private static final int BATCH = 3;
     private static final int RECORDS_PER_SECOND = 500;
-    private static final Duration BEFORE = Duration.ofSeconds(15);
+    private static final Duration BASELINE_DURATION = Duration.ofSeconds(15);
 
     /**
      * Moves all partitions there and back in both modes.
@@ -51,37 +51,37 @@ class LinkBenchmark {
     @ParameterizedTest
     @ValueSource(ints = {1000, 50})
     void whatCrossesTheLink(int backoff) {
-        TestLab.rest();
-        TestKafka.discard();
+        TestLab.stopSource();
+        TestKafka.deleteNodes();
         KafkaLayout source =
                 TestKafka.SOURCE.withSettings(backoff == 1000 ? Map.of() : TestKafka.DESTINATION.settings());
-        Map<Long, String> brokers = new HashMap<>(start(source));
-        TopicLoader.load(source.bootstrapServers(), new TopicLoadSpec("load", 1, 12, DATA));
+        Map<Long, String> brokers = new HashMap<>(startBrokers(source));
+        TopicLoader.load(source.bootstrapServers(), new TopicLoadSpec("load", 1, 12, DATA_SIZE));
         KafkaWitness.createTopic(source.bootstrapServers(), 6);
-        brokers.putAll(start(TestKafka.DESTINATION));
+        brokers.putAll(startBrokers(TestKafka.DESTINATION));
         try (KafkaRig rig = new KafkaRig(source, TestKafka.DESTINATION);
                 KafkaWitness witness = KafkaWitness.start(source.bootstrapServers(), RECORDS_PER_SECOND);
-                BrokerTraffic traffic = BrokerTraffic.between(brokers)) {
+                BrokerTraffic traffic = BrokerTraffic.startMeasuring(brokers)) {
             System.out.printf("%nreplica.fetch.backoff.ms of the source's brokers: %d%n", backoff);
             witness.beginPhase("before");
-            await().pollDelay(BEFORE).atMost(BEFORE.multipliedBy(2)).until(() -> true);
-            new Passage(rig, witness, traffic, "once, there")
-                    .go(new MovePartitions(OLD, FRESH, true, BATCH, Optional.empty()));
-            new Passage(rig, witness, traffic, "once, back")
-                    .go(new MovePartitions(FRESH, OLD, true, BATCH, Optional.empty()));
-            new Passage(rig, witness, traffic, "each, there")
-                    .go(new MovePartitions(OLD, FRESH, false, BATCH, Optional.empty()));
-            new Passage(rig, witness, traffic, "each, back")
-                    .go(new MovePartitions(FRESH, OLD, false, BATCH, Optional.empty()));
+            await().pollDelay(BASELINE_DURATION).atMost(BASELINE_DURATION.multipliedBy(2)).until(() -> true);
+            new MeasuredReassignment(rig, witness, traffic, "once, there")
+                    .runAndReport(new MovePartitions(OLD_BROKERS, NEW_BROKERS, true, BATCH, Optional.empty()));
+            new MeasuredReassignment(rig, witness, traffic, "once, back")
+                    .runAndReport(new MovePartitions(NEW_BROKERS, OLD_BROKERS, true, BATCH, Optional.empty()));
+            new MeasuredReassignment(rig, witness, traffic, "each, there")
+                    .runAndReport(new MovePartitions(OLD_BROKERS, NEW_BROKERS, false, BATCH, Optional.empty()));
+            new MeasuredReassignment(rig, witness, traffic, "each, back")
+                    .runAndReport(new MovePartitions(NEW_BROKERS, OLD_BROKERS, false, BATCH, Optional.empty()));
             KafkaWitnessReport report = witness.stopAndReport();
             System.out.println(report.describe());
             assertThat(report.flawless()).isTrue();
         } finally {
-            TestKafka.discard();
+            TestKafka.deleteNodes();
         }
     }
 
-    private static Map<Long, String> start(KafkaLayout layout) {
+    private static Map<Long, String> startBrokers(KafkaLayout layout) {
         LabCluster cluster = TestLab.lab().defineKafkaCluster(layout.cluster(), layout.orders());
         cluster.start();
         Map<Long, String> brokers = new HashMap<>();
@@ -94,27 +94,27 @@ class LinkBenchmark {
     }
 
     /** One measured reassignment of all partitions from one datacenter to the other. */
-    private record Passage(KafkaRig rig, KafkaWitness witness, BrokerTraffic traffic, String name) {
+    private record MeasuredReassignment(KafkaRig rig, KafkaWitness witness, BrokerTraffic traffic, String name) {
 
         /** The maximum pause is long enough for the handler's own poll interval to apply. */
-        private static final StepDriver.Patience PATIENT =
-                new StepDriver.Patience(Duration.ofMinutes(10), Duration.ofSeconds(10));
+        private static final StepDriver.PollLimits POLL_LIMITS =
+                new StepDriver.PollLimits(Duration.ofMinutes(10), Duration.ofSeconds(10));
 
-        void go(MovePartitions step) {
-            long data = rig.look().dataSize().bytes();
-            Map<Pair, Long> before = traffic.bytes();
-            long began = System.nanoTime();
-            StepDriver driver = new StepDriver(rig.cluster(), PATIENT, UnreachableKafkaException.class::isInstance);
-            Outcome end = driver.until(rig.mover(), step, this::isOver);
-            double seconds = (System.nanoTime() - began) / 1e9;
+        void runAndReport(MovePartitions step) {
+            long dataBytes = rig.readView().dataSize().bytes();
+            Map<AddressPair, Long> bytesBefore = traffic.readBytes();
+            long startNanos = System.nanoTime();
+            StepDriver driver = new StepDriver(rig.cluster(), POLL_LIMITS, UnreachableKafkaException.class::isInstance);
+            Outcome outcome = driver.pollUntil(rig.newReassignmentHandler(), step, this::isFinished);
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
             witness.beginPhase("between");
-            Map<Pair, Long> during = new TreeMap<>(traffic.bytes());
-            before.forEach((pair, bytes) -> during.merge(pair, -bytes, Long::sum));
-            assertThat(end).isInstanceOf(Outcome.Done.class);
-            tell(step, during, data, seconds);
+            Map<AddressPair, Long> bytesDuringStep = new TreeMap<>(traffic.readBytes());
+            bytesBefore.forEach((pair, bytes) -> bytesDuringStep.merge(pair, -bytes, Long::sum));
+            assertThat(outcome).isInstanceOf(Outcome.Done.class);
+            printTraffic(step, bytesDuringStep, dataBytes, seconds);
         }
 
-        private boolean isOver(Outcome outcome) {
+        private boolean isFinished(Outcome outcome) {
             if (outcome instanceof Outcome.Waiting waiting) {
                 witness.beginPhase(name + ": " + waiting.progress().detail().replaceFirst(" batch.*", ""));
                 return false;
@@ -122,27 +122,27 @@ class LinkBenchmark {
             return true;
         }
 
-        private void tell(MovePartitions step, Map<Pair, Long> bytes, long data, double seconds) {
-            String from = step.source().equals(OLD) ? "127.21.1." : "127.21.2.";
-            String to = step.source().equals(OLD) ? "127.21.2." : "127.21.1.";
+        private void printTraffic(MovePartitions step, Map<AddressPair, Long> bytes, long dataBytes, double seconds) {
+            String fromPrefix = step.source().equals(OLD_BROKERS) ? "127.21.1." : "127.21.2.";
+            String toPrefix = step.source().equals(OLD_BROKERS) ? "127.21.2." : "127.21.1.";
             System.out.printf(
                     Locale.ROOT,
                     "%s: %.1f MiB moved in %.1f s; over the link ÷ data %.3f, flowing back %.3f, inside the destination %.3f,"
                             + " inside the source %.3f%n",
                     name,
-                    data / 1048576.0,
+                    dataBytes / 1048576.0,
                     seconds,
-                    ratio(bytes, from, to, data),
-                    ratio(bytes, to, from, data),
-                    ratio(bytes, to, to, data),
-                    ratio(bytes, from, from, data));
+                    trafficRatio(bytes, fromPrefix, toPrefix, dataBytes),
+                    trafficRatio(bytes, toPrefix, fromPrefix, dataBytes),
+                    trafficRatio(bytes, toPrefix, toPrefix, dataBytes),
+                    trafficRatio(bytes, fromPrefix, fromPrefix, dataBytes));
             bytes.forEach((pair, count) ->
                     System.out.printf(Locale.ROOT, "  %s > %s %9.1f KiB%n", pair.from(), pair.to(), count / 1024.0));
         }
 
-        private static double ratio(Map<Pair, Long> bytes, String from, String to, long data) {
-            return (double) BrokerTraffic.sum(bytes, (one, other) -> one.startsWith(from) && other.startsWith(to))
-                    / data;
+        private static double trafficRatio(Map<AddressPair, Long> bytes, String fromPrefix, String toPrefix, long dataBytes) {
+            return (double) BrokerTraffic.sumBytes(bytes, (sender, receiver) -> sender.startsWith(fromPrefix) && receiver.startsWith(toPrefix))
+                    / dataBytes;
         }
     }
 }

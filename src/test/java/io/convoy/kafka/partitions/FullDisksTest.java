@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.ids;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.Assignment;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class FullDisksTest {
 
-    private static final PartitionState ORDERS = healthy("orders", 0, "1GiB", 4, 1, 2);
+    private static final PartitionState ORDERS = healthyPartition("orders", 0, "1GiB", 4, 1, 2);
 
     @Test
     void onlyWhatIsNotThereYetWouldBeCopiedToAFullDisk() {
@@ -26,13 +26,13 @@ class FullDisksTest {
                 new BrokerId(1), "/data", 99L << 30, Optional.of(100L << 30), Optional.of(1L), Optional.empty());
         FullDiskCheck back = new FullDiskCheck(
                 new MovePartitions(List.of(4), List.of(1, 2, 3), false, 3, Optional.empty()),
-                new KafkaView("payments", List.of(), List.of(ORDERS, healthy("fresh", 0, "1GiB", 4)), List.of(full)));
+                new KafkaView("payments", List.of(), List.of(ORDERS, healthyPartition("fresh", 0, "1GiB", 4)), List.of(full)));
 
         assertThat(back.wouldCopyToFullDisk(finish(ORDERS, 1, 2, 3))).isFalse();
-        assertThat(back.wouldCopyToFullDisk(finish(healthy("fresh", 0, "1GiB", 4), 1))).isTrue();
+        assertThat(back.wouldCopyToFullDisk(finish(healthyPartition("fresh", 0, "1GiB", 4), 1))).isTrue();
     }
 
     private static List<ReassignmentOperation> finish(PartitionState partition, int... target) {
-        return List.of(new ReassignmentOperation.Finish(new Assignment(Map.of(partition.id(), ids(target)))));
+        return List.of(new ReassignmentOperation.Finish(new Assignment(Map.of(partition.id(), brokerIds(target)))));
     }
 }

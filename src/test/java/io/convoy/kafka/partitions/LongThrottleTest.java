@@ -15,14 +15,14 @@ class LongThrottleTest {
 
     @Test
     void everyCopyOverTheLinkIsThrottledWhileSpentListsGoAndWhatOthersHaveSetStays() {
-        SimulatedLooks move = new SimulatedLooks(360, 3, 400_000_000_000L);
+        SimulatedReassignmentPolls move = new SimulatedReassignmentPolls(360, 3, 400_000_000_000L);
         move.admin.settingsOf("topic7").put(SENDING, "99:99");
         List<Integer> letters = new ArrayList<>();
 
-        while (move.look()) {
-            move.pass();
-            letters.add(move.throttles.letters());
-            for (PartitionState copy : move.cluster.moving()) {
+        while (move.poll()) {
+            move.advanceToNextPoll();
+            letters.add(move.ledger.serializedLength());
+            for (PartitionState copy : move.cluster.reassigningPartitions()) {
                 BrokerId leader = copy.replicas().leader().orElseThrow();
                 if (leader.value() <= 3) {
                     assertThat(move.admin
@@ -33,13 +33,13 @@ class LongThrottleTest {
                 }
             }
         }
-        move.lift();
+        move.removeThrottle();
 
         assertThat(move.cluster.kafka().partitions())
-                .allMatch(partition -> move.cluster.kafka().copies(partition.id()) == 3);
+                .allMatch(partition -> move.cluster.kafka().copyCount(partition.id()) == 3);
         assertThat(IntStream.range(1, letters.size()).filter(look -> letters.get(look) < letters.get(look - 1)))
                 .as("looks at which the record shrank")
                 .hasSizeGreaterThan(10);
-        assertThat(move.admin.values()).containsExactly("99:99");
+        assertThat(move.admin.allSettingValues()).containsExactly("99:99");
     }
 }

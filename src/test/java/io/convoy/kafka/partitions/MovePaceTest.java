@@ -2,7 +2,7 @@ package io.convoy.kafka.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.execution.store.Remembered;
+import io.convoy.execution.store.StepMemoryRoundTrip;
 import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import io.convoy.kafka.throttle.ReplicaLagSample;
 import java.time.Duration;
@@ -68,17 +68,17 @@ class MovePaceTest {
 
     @Test
     void itIsRememberedAsItIs() {
-        ReplicaLagSample pulse = new ReplicaLagSample(START, OptionalLong.of(100));
+        ReplicaLagSample lagSample = new ReplicaLagSample(START, OptionalLong.of(100));
         ReassignmentMemory memory = ReassignmentMemory.EMPTY
                 .withConcurrency(first().adapt(LONG, false, PLANNED, START))
                 .withSpeed(new CopySpeed(START, 7))
-                .withLagSample(Optional.of(pulse));
+                .withLagSample(Optional.of(lagSample));
 
-        assertThat(Remembered.again(memory, ReassignmentMemory.class)).isEqualTo(memory);
-        assertThat(Remembered.again(memory.withLagSample(Optional.of(pulse.withoutLag())), ReassignmentMemory.class)
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(memory, ReassignmentMemory.class)).isEqualTo(memory);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(memory.withLagSample(Optional.of(lagSample.withoutLag())), ReassignmentMemory.class)
                         .lagSample())
-                .hasValue(pulse.withoutLag());
-        assertThat(Remembered.again(ReassignmentMemory.EMPTY, ReassignmentMemory.class)).isEqualTo(ReassignmentMemory.EMPTY);
+                .hasValue(lagSample.withoutLag());
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(ReassignmentMemory.EMPTY, ReassignmentMemory.class)).isEqualTo(ReassignmentMemory.EMPTY);
     }
 
     private static ReassignmentConcurrency first() {

@@ -1,11 +1,11 @@
 package io.convoy.kafka.placement;
 
-import static io.convoy.kafka.reassignment.Planning.brokers;
-import static io.convoy.kafka.reassignment.Planning.first;
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.plan;
-import static io.convoy.kafka.reassignment.Planning.topic;
-import static io.convoy.kafka.reassignment.Planning.withoutRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersWithoutRacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
@@ -27,40 +27,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BalanceTest {
 
-    private static final List<Broker> SOURCES = brokers(1, "a", "b", "c", "a", "b", "c");
+    private static final List<Broker> SOURCES = brokersInRacks(1, "a", "b", "c", "a", "b", "c");
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void equalRacksAreEvenWithinTheAim(long seed) {
         List<PartitionState> partitions = skewed(seed, 2000);
 
-        assertEven(plan(first(partitions, new SourceAndDestination(SOURCES, brokers(11, "a", "b", "c", "a", "b", "c"))))
+        assertEven(plan(initialRequest(partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))))
                 .balance());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void moreRacksAndUnequalOnesAreEvenWithinTheAim(long seed) {
-        List<Broker> destinations = brokers(11, "p", "p", "p", "q", "q", "r", "r", "s", "t");
+        List<Broker> destinations = brokersInRacks(11, "p", "p", "p", "q", "q", "r", "r", "s", "t");
 
-        assertEven(plan(first(skewed(seed, 2000), new SourceAndDestination(SOURCES, destinations)))
+        assertEven(plan(initialRequest(skewed(seed, 2000), new SourceAndDestination(SOURCES, destinations)))
                 .balance());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void brokersWithoutRacksAreEvenWithinTheAim(long seed) {
-        SourceAndDestination sides = new SourceAndDestination(withoutRacks(1, 6), withoutRacks(11, 7));
+        SourceAndDestination sides = new SourceAndDestination(brokersWithoutRacks(1, 6), brokersWithoutRacks(11, 7));
 
-        assertEven(plan(first(skewed(seed, 2000), sides)).balance());
+        assertEven(plan(initialRequest(skewed(seed, 2000), sides)).balance());
     }
 
     @Test
     void aRackWithFewerBrokersHoldsItsReplicaOfEverythingAndTheOthersShareTheRest() {
-        SourceAndDestination sides = new SourceAndDestination(SOURCES, brokers(11, "a", "b", "b", "c", "c"));
+        SourceAndDestination sides = new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "b", "c", "c"));
 
         PlacementBalance balance =
-                plan(first(topic("orders", 120, "1GiB", 1, 2, 3), sides)).balance();
+                plan(initialRequest(healthyTopic("orders", 120, "1GiB", 1, 2, 3), sides)).balance();
 
         assertEven(balance);
         assertThat(balance.loads()).extracting(PlacementBalance.BrokerLoad::replicas).containsExactly(120, 60, 60, 60, 60);
@@ -70,9 +70,9 @@ class BalanceTest {
     @Test
     void replicasAboveTheRacksAreSpreadEvenlyOverThem() {
         SourceAndDestination sides =
-                new SourceAndDestination(brokers(1, "a", "b", "a", "b"), brokers(11, "a", "b", "a", "b"));
+                new SourceAndDestination(brokersInRacks(1, "a", "b", "a", "b"), brokersInRacks(11, "a", "b", "a", "b"));
 
-        ReassignmentPlan plan = plan(first(topic("orders", 40, "1GiB", 1, 2, 3), sides));
+        ReassignmentPlan plan = plan(initialRequest(healthyTopic("orders", 40, "1GiB", 1, 2, 3), sides));
 
         assertEven(plan.balance());
         plan.decision().to().replicas().values().forEach(replicas -> assertThat(
@@ -85,7 +85,7 @@ class BalanceTest {
         List<PartitionState> partitions = skewed(9, 2000);
 
         ReassignmentPlan plan =
-                plan(first(partitions, new SourceAndDestination(SOURCES, brokers(11, "a", "b", "c", "a", "b", "c"))));
+                plan(initialRequest(partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))));
 
         for (int topic = 0; topic < 40; topic++) {
             assertThat(IntStream.of(loads("topic" + topic, plan, brokers -> brokers)))
@@ -108,11 +108,11 @@ class BalanceTest {
 
     @Test
     void onePartitionLargerThanAShareIsNamed() {
-        List<PartitionState> partitions = topic("orders", 30, "1GiB", 1, 2, 3);
-        partitions.add(healthy("history", 0, "900GiB", 2, 3, 1));
+        List<PartitionState> partitions = healthyTopic("orders", 30, "1GiB", 1, 2, 3);
+        partitions.add(healthyPartition("history", 0, "900GiB", 2, 3, 1));
 
-        PlacementBalance balance = plan(first(
-                        partitions, new SourceAndDestination(SOURCES, brokers(11, "a", "b", "c", "a", "b", "c"))))
+        PlacementBalance balance = plan(initialRequest(
+                        partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))))
                 .balance();
 
         assertThat(balance.bytes().percent()).isGreaterThan(2);
@@ -122,10 +122,10 @@ class BalanceTest {
 
     @Test
     void aBrokerWithLessRoomGetsLess() {
-        List<Broker> destinations = new ArrayList<>(brokers(11, "a", "b", "c", "a", "b"));
+        List<Broker> destinations = new ArrayList<>(brokersInRacks(11, "a", "b", "c", "a", "b"));
         destinations.add(new Broker(new BrokerId(16), Optional.of("c"), Optional.of(ByteSize.parse("20GiB"))));
 
-        PlacementBalance balance = plan(first(skewed(7, 600), new SourceAndDestination(SOURCES, destinations)))
+        PlacementBalance balance = plan(initialRequest(skewed(7, 600), new SourceAndDestination(SOURCES, destinations)))
                 .balance();
 
         assertThat(balance.loads().get(5).bytes()).isLessThanOrEqualTo(ByteSize.parse("20GiB"));
@@ -138,8 +138,8 @@ class BalanceTest {
                 .forEach(size -> destinations.add(new Broker(
                         new BrokerId(11 + destinations.size()), Optional.empty(), Optional.of(ByteSize.parse(size)))));
 
-        PlacementBalance balance = plan(first(
-                        topic("orders", 90, "5GiB", 1), new SourceAndDestination(withoutRacks(1, 3), destinations)))
+        PlacementBalance balance = plan(initialRequest(
+                        healthyTopic("orders", 90, "5GiB", 1), new SourceAndDestination(brokersWithoutRacks(1, 3), destinations)))
                 .balance();
 
         assertThat(balance.loads())
@@ -150,18 +150,18 @@ class BalanceTest {
     @Test
     void whatRacksOfDifferentSizesKeepFromBeingEvenIsToldWithItsFigure() {
         SourceAndDestination sides =
-                new SourceAndDestination(SOURCES, brokers(11, "a", "b", "b", "b", "c", "c", "c", "c", "c", "c"));
+                new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "b", "b", "c", "c", "c", "c", "c", "c"));
 
         PlacementBalance balance =
-                plan(first(topic("orders", 300, "1GiB", 1, 2, 3), sides)).balance();
+                plan(initialRequest(healthyTopic("orders", 300, "1GiB", 1, 2, 3), sides)).balance();
 
         assertThat(balance.rackImbalance())
                 .hasValue(
                         "Broker 11 will hold 300GiB, 3.3 times what it would if racks had equally many brokers: its rack"
                                 + " a has 1 of 10");
-        assertThat(plan(first(
-                                topic("orders", 300, "1GiB", 1, 2, 3),
-                                new SourceAndDestination(SOURCES, brokers(11, "a", "b", "c"))))
+        assertThat(plan(initialRequest(
+                                healthyTopic("orders", 300, "1GiB", 1, 2, 3),
+                                new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c"))))
                         .balance()
                         .rackImbalance())
                 .isEmpty();
@@ -185,11 +185,11 @@ class BalanceTest {
     void ofFewPartitionsNoOtherPlacementIsMuchBetter(long seed) {
         Random random = new Random(seed);
         List<PartitionState> partitions = IntStream.range(0, 7)
-                .mapToObj(i -> healthy("orders", i, (1 + random.nextInt(50)) + "GiB", 1, 2))
+                .mapToObj(i -> healthyPartition("orders", i, (1 + random.nextInt(50)) + "GiB", 1, 2))
                 .collect(Collectors.toList());
-        SourceAndDestination sides = new SourceAndDestination(brokers(1, "a", "b"), brokers(11, "a", "b", "a", "b"));
+        SourceAndDestination sides = new SourceAndDestination(brokersInRacks(1, "a", "b"), brokersInRacks(11, "a", "b", "a", "b"));
 
-        PlacementBalance balance = plan(first(partitions, sides)).balance();
+        PlacementBalance balance = plan(initialRequest(partitions, sides)).balance();
 
         long fullest = balance.loads().stream()
                 .mapToLong(load -> load.bytes().bytes())
@@ -228,7 +228,7 @@ class BalanceTest {
             int two = 1 + one % 6;
             int three = 1 + two % 6;
             int[] replicas = i % 3 == 0 ? new int[] {one, two} : new int[] {one, two, three};
-            partitions.add(healthy("topic" + i % 40, i, megabytes + "MiB", replicas));
+            partitions.add(healthyPartition("topic" + i % 40, i, megabytes + "MiB", replicas));
         }
         return partitions;
     }

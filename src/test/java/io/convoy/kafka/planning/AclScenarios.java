@@ -14,7 +14,7 @@ import io.convoy.kafka.guards.GuardProbe;
 import io.convoy.kafka.guards.HiddenTopicsGuard;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
-import io.convoy.kafka.twoclusters.TestPair;
+import io.convoy.kafka.twoclusters.KafkaClusterPair;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
@@ -43,69 +43,69 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 final class AclScenarios implements AutoCloseable {
 
-    private static final String HIDDEN = "hr.salaries";
-    private static final String CONVOY = "User:CN=lab";
-    private static final String OWNER = "User:hr";
+    private static final String HIDDEN_TOPIC = "hr.salaries";
+    private static final String CONVOY_PRINCIPAL = "User:CN=lab";
+    private static final String OWNER_PRINCIPAL = "User:hr";
 
     private final KafkaRig rig;
-    private final Admin admin = TestPair.admin(TestPair.SOURCE);
+    private final Admin admin = KafkaClusterPair.createAdmin(KafkaClusterPair.SOURCE);
 
     AclScenarios(KafkaRig rig) {
         this.rig = rig;
     }
 
     static KafkaRig rigWithOrdinaryLogin() {
-        return new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION)
-                .reachedBy(
-                        TestPair.LISTENERS.mutual(Optional.of(SecuredListeners.store("client.p12", "store"))),
+        return new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION)
+                .withAccess(
+                        KafkaClusterPair.LISTENERS.mutualTlsAccess(Optional.of(SecuredListeners.storeReference("client.p12", "store"))),
                         Optional.empty())
-                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
+                .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
     }
 
     void hideTopic() throws Exception {
-        ChangePlan plan = SharedClusterPlanBuilder.build("lab", rig.move());
-        TestPair.createTopic(HIDDEN, 2, Map.of());
+        ChangePlan plan = SharedClusterPlanBuilder.build("lab", rig.readMigration());
+        KafkaClusterPair.createTopic(HIDDEN_TOPIC, 2, Map.of());
         ResourcePattern prefix = new ResourcePattern(ResourceType.TOPIC, "hr.", PatternType.PREFIXED);
-        allow(OWNER, AclOperation.ALL, prefix);
-        eventually(() -> assertThat(readVisibility(Set.of()).hidden()).containsExactly(HIDDEN));
-        assertThat(rig.look().hasTopic(HIDDEN)).as("Kafka lists it").isFalse();
+        grantPermission(OWNER_PRINCIPAL, AclOperation.ALL, prefix);
+        awaitAssertion(() -> assertThat(readVisibility(Set.of()).hidden()).containsExactly(HIDDEN_TOPIC));
+        assertThat(rig.readView().hasTopic(HIDDEN_TOPIC)).as("Kafka lists it").isFalse();
 
         for (SnapshotPlanner planner : planners()) {
             assertThat(listBlockers(planner))
                     .as(planner.strategy())
-                    .anyMatch(message -> message.contains("may not describe: " + HIDDEN));
+                    .anyMatch(message -> message.contains("may not describe: " + HIDDEN_TOPIC));
         }
         LabSteps steps = new LabSteps(plan, rig.cluster());
-        assertThat(rig.until(
-                                new CheckPartitionsHandler(rig.links()),
-                                steps.apply("check-partitions", CheckPartitions.class),
-                                any -> true)
+        assertThat(rig.pollUntil(
+                                new CheckPartitionsHandler(rig.connections()),
+                                steps.findStep("check-partitions", CheckPartitions.class),
+                                outcome -> true)
                         .toString())
-                .contains("Blocked", HIDDEN);
-        assertThat(checkGuard(plan, "retire-dc_from", Direction.FORWARD)).containsExactly("topic:" + HIDDEN);
-        assertThat(checkGuard(plan, "leave-dc_from", Direction.FORWARD)).containsExactly("topic:" + HIDDEN);
+                .contains("Blocked", HIDDEN_TOPIC);
+        assertThat(checkGuard(plan, "retire-dc_from", Direction.FORWARD)).containsExactly("topic:" + HIDDEN_TOPIC);
+        assertThat(checkGuard(plan, "leave-dc_from", Direction.FORWARD)).containsExactly("topic:" + HIDDEN_TOPIC);
         assertThat(checkGuard(plan, "provision-dc_to", Direction.BACK))
                 .as("brokers that are down may hold such topics")
                 .containsExactly("hidden-topics:hr.*");
 
-        allow(CONVOY, AclOperation.ALL, prefix);
-        eventually(() -> assertThat(checkGuard(plan, "retire-dc_from", Direction.FORWARD))
+        grantPermission(CONVOY_PRINCIPAL, AclOperation.ALL, prefix);
+        awaitAssertion(() -> assertThat(checkGuard(plan, "retire-dc_from", Direction.FORWARD))
                 .isEmpty());
         assertThat(checkGuard(plan, "provision-dc_to", Direction.BACK)).isEmpty();
         assertThat(readVisibility(Set.of("hr.deleted")).hidden())
                 .as("the directory of a deleted topic")
                 .isEmpty();
-        admin.deleteTopics(List.of(HIDDEN)).all().get();
+        admin.deleteTopics(List.of(HIDDEN_TOPIC)).all().get();
     }
 
-    void withholdRights() throws Exception {
+    void withholdPermissions() throws Exception {
         ResourcePattern topic = new ResourcePattern(ResourceType.TOPIC, "payments", PatternType.LITERAL);
         ResourcePattern cluster = new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
         for (ResourcePattern resource : List.of(topic, cluster)) {
-            allow(CONVOY, AclOperation.DESCRIBE, resource);
-            allow(CONVOY, AclOperation.DESCRIBE_CONFIGS, resource);
+            grantPermission(CONVOY_PRINCIPAL, AclOperation.DESCRIBE, resource);
+            grantPermission(CONVOY_PRINCIPAL, AclOperation.DESCRIBE_CONFIGS, resource);
         }
-        eventually(() -> assertThat(listBlockers(planners().get(0)))
+        awaitAssertion(() -> assertThat(listBlockers(planners().get(0)))
                 .anyMatch(message -> message.contains("lacks ALTER on the cluster"))
                 .anyMatch(message -> message.contains("lacks READ on topics payments")));
         assertThat(listBlockers(planners().get(1)))
@@ -116,17 +116,17 @@ final class AclScenarios implements AutoCloseable {
         admin.alterConsumerGroupOffsets("payroll", Map.of(new TopicPartition("payments", 0), new OffsetAndMetadata(0)))
                 .all()
                 .get();
-        allow(OWNER, AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "payroll", PatternType.LITERAL));
-        eventually(() -> assertThat(listBlockers(planners().get(2)))
+        grantPermission(OWNER_PRINCIPAL, AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "payroll", PatternType.LITERAL));
+        awaitAssertion(() -> assertThat(listBlockers(planners().get(2)))
                 .anyMatch(message -> message.contains("does not allow describing group payroll")));
     }
 
     private List<SnapshotPlanner> planners() {
-        PlanningSnapshotReader survey = PlanningSnapshotReader.forTwoClusters(rig.links());
+        PlanningSnapshotReader snapshotReader = PlanningSnapshotReader.forTwoClusters(rig.connections());
         return List.of(
-                new SharedClusterPlanner(rig.links(), Clock.systemUTC()),
-                TwoClusterPlanner.forDrainOut(survey),
-                TwoClusterPlanner.forMirrorMaker(survey));
+                new SharedClusterPlanner(rig.connections(), Clock.systemUTC()),
+                TwoClusterPlanner.forDrainOut(snapshotReader),
+                TwoClusterPlanner.forMirrorMaker(snapshotReader));
     }
 
     private List<String> listBlockers(SnapshotPlanner planner) {
@@ -137,22 +137,22 @@ final class AclScenarios implements AutoCloseable {
     }
 
     private TopicVisibility readVisibility(Set<String> suspects) {
-        return rig.links().getCluster(rig.cluster()).withAdmin(AclReader::new).readVisibility(List.of(1), suspects);
+        return rig.connections().getCluster(rig.cluster()).withAdmin(AclReader::new).readVisibility(List.of(1), suspects);
     }
 
-    private List<String> checkGuard(ChangePlan plan, String word, Direction direction) {
-        return new GuardProbe(plan, rig.cluster(), JsonNotes.empty(), new HiddenTopicsGuard(rig.links()))
-                .listObjections(word, direction);
+    private List<String> checkGuard(ChangePlan plan, String stepName, Direction direction) {
+        return new GuardProbe(plan, rig.cluster(), JsonNotes.empty(), new HiddenTopicsGuard(rig.connections()))
+                .listObjections(stepName, direction);
     }
 
-    private void allow(String principal, AclOperation operation, ResourcePattern resource) throws Exception {
+    private void grantPermission(String principal, AclOperation operation, ResourcePattern resource) throws Exception {
         admin.createAcls(List.of(new AclBinding(
                         resource, new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW))))
                 .all()
                 .get();
     }
 
-    private static void eventually(Runnable assertion) {
+    private static void awaitAssertion(Runnable assertion) {
         await().atMost(Duration.ofMinutes(1))
                 .ignoreException(UnreachableKafkaException.class)
                 .untilAsserted(assertion::run);

@@ -15,7 +15,7 @@ import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.partitions.ProducerLatency;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
-import io.convoy.kafka.twoclusters.TestPair;
+import io.convoy.kafka.twoclusters.KafkaClusterPair;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class KafkaAccessIT {
 
-    private static final SecuredListeners LISTENERS = TestPair.LISTENERS;
+    private static final SecuredListeners LISTENERS = KafkaClusterPair.LISTENERS;
 
     /** Made by each test. */
     @SuppressWarnings("NullAway.Init")
@@ -48,14 +48,14 @@ class KafkaAccessIT {
 
     @BeforeAll
     static void start() throws Exception {
-        TestPair.startSource(TestPair.AUTHORIZER);
-        TestPair.createTopic("payments", 2, Map.of());
-        TestPair.createTopic("compacted", 1, Map.of("cleanup.policy", "compact"));
+        KafkaClusterPair.startSource(KafkaClusterPair.AUTHORIZER);
+        KafkaClusterPair.createTopic("payments", 2, Map.of());
+        KafkaClusterPair.createTopic("compacted", 1, Map.of("cleanup.policy", "compact"));
     }
 
     @AfterAll
     static void end() {
-        TestPair.discard();
+        KafkaClusterPair.deleteNodes();
     }
 
     @AfterEach
@@ -66,9 +66,9 @@ class KafkaAccessIT {
     @Test
     void whoeverIsLetInIsSurveyedAndPlanned() {
         for (Access access : List.of(
-                LISTENERS.scram(SecuredListeners.LOGIN),
-                LISTENERS.plain(SecuredListeners.LOGIN, Mechanism.PLAIN),
-                LISTENERS.mutual(Optional.of(SecuredListeners.store("client.p12", "store"))))) {
+                LISTENERS.scramAccess(SecuredListeners.LOGIN),
+                LISTENERS.plainAccess(SecuredListeners.LOGIN, Mechanism.PLAIN),
+                LISTENERS.mutualTlsAccess(Optional.of(SecuredListeners.storeReference("client.p12", "store"))))) {
             ChangePlan plan = planned(access);
 
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
@@ -80,57 +80,57 @@ class KafkaAccessIT {
 
     @Test
     void aWrongPasswordBlocksThePlanByItsReferenceAndACorrectedOneIsReadAnew() throws Exception {
-        SecuredListeners.write("rotated", "convoy-user:not-the-password");
-        SecretReference rotated = SecuredListeners.reference("rotated");
+        SecuredListeners.writeSecret("rotated", "convoy-user:not-the-password");
+        SecretReference rotated = SecuredListeners.secretReference("rotated");
 
-        assertBlocked(LISTENERS.scram(rotated), "refused the login of access.credentials (" + rotated + ")");
-        assertThatThrownBy(() -> rig.links().getCluster(rig.cluster()).readState()).isInstanceOf(KafkaAccessException.class);
+        assertBlocked(LISTENERS.scramAccess(rotated), "refused the login of access.credentials (" + rotated + ")");
+        assertThatThrownBy(() -> rig.connections().getCluster(rig.cluster()).readState()).isInstanceOf(KafkaAccessException.class);
 
-        SecuredListeners.write("rotated", "convoy-user:" + SecuredListeners.PASSWORD);
-        assertThat(rig.links().getCluster(rig.cluster()).readState().brokers()).hasSize(1);
+        SecuredListeners.writeSecret("rotated", "convoy-user:" + SecuredListeners.PASSWORD);
+        assertThat(rig.connections().getCluster(rig.cluster()).readState().brokers()).hasSize(1);
     }
 
     @Test
     void whatElseIsWrongIsNamedToo() throws Exception {
-        SecuredListeners.write("wrong", "not-the-password");
+        SecuredListeners.writeSecret("wrong", "not-the-password");
 
         assertBlocked(
-                LISTENERS.plain(SecuredListeners.LOGIN, Mechanism.SCRAM_SHA_256), "enabled mechanisms are [PLAIN]");
-        assertBlocked(LISTENERS.scramTrusting("clients.p12"), "Convoy used access.trustStore (file:");
-        assertBlocked(LISTENERS.mutual(Optional.empty()), "no access.keyStore");
+                LISTENERS.plainAccess(SecuredListeners.LOGIN, Mechanism.SCRAM_SHA_256), "enabled mechanisms are [PLAIN]");
+        assertBlocked(LISTENERS.scramAccessTrusting("clients.p12"), "Convoy used access.trustStore (file:");
+        assertBlocked(LISTENERS.mutualTlsAccess(Optional.empty()), "no access.keyStore");
         assertBlocked(
-                LISTENERS.mutual(Optional.of(SecuredListeners.store("client.p12", "wrong"))),
-                "access.keyStorePassword (" + SecuredListeners.reference("wrong") + "), cannot be used");
-        assertBlocked(LISTENERS.scramTrusting("nowhere.p12"), "nowhere.p12), with");
+                LISTENERS.mutualTlsAccess(Optional.of(SecuredListeners.storeReference("client.p12", "wrong"))),
+                "access.keyStorePassword (" + SecuredListeners.secretReference("wrong") + "), cannot be used");
+        assertBlocked(LISTENERS.scramAccessTrusting("nowhere.p12"), "nowhere.p12), with");
         assertBlocked(
-                LISTENERS.scram(new SecretReference("env:CONVOY_HAS_NO_SUCH")),
+                LISTENERS.scramAccess(new SecretReference("env:CONVOY_HAS_NO_SUCH")),
                 "access.credentials (env:CONVOY_HAS_NO_SUCH) cannot be used");
     }
 
     @Test
     void aBrokerWithoutTheListenerBetweenBrokersDoesNotStartAndOneWithOtherListenersGetsNoPartition() {
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION)
-                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
-        LabSteps steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
-        ProvisionNodes provision = steps.apply("provision-dc_to", ProvisionNodes.class);
+        rig = new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION)
+                .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
+        LabSteps steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.readMigration()), rig.cluster());
+        ProvisionNodes provision = steps.findStep("provision-dc_to", ProvisionNodes.class);
         PlannedNode first = provision.nodes().get(0);
         assertThat(provision.settings())
                 .containsEntry("inter.broker.listener.name", "PLAINTEXT")
                 .containsEntry("listener.name.scram.sasl.enabled.mechanisms", "SCRAM-SHA-512");
         assertThat(PlanSerializer.toYaml(steps.plan())).doesNotContain(SecuredListeners.PASSWORD, "store-password");
 
-        ProvisionState without = steps.until(
+        ProvisionState without = steps.provisionUntil(
                 ProvisionState.Failed.class,
                 provision,
                 first,
                 Map.of("advertised.listeners", "MUTUAL://" + NodeOrder.ADDRESS_PLACEHOLDER + ":9096"));
         assertThat(without.toString())
                 .contains("inter.broker.listener.name must be a listener name defined in advertised.listeners");
-        steps.discard(provision, first);
+        steps.deleteNode(provision, first);
 
         String listeners = "PLAINTEXT://%1$s:9092,CONTROLLER://%1$s:9093,SCRAM://%1$s:9094,MUTUAL://%1$s:9096"
                 .formatted(NodeOrder.ADDRESS_PLACEHOLDER);
-        steps.until(
+        steps.provisionUntil(
                 ProvisionState.Present.class,
                 provision,
                 first,
@@ -138,16 +138,16 @@ class KafkaAccessIT {
                         "listeners", listeners,
                         "advertised.listeners", listeners,
                         "listener.name.mutual.ssl.client.auth", "none"));
-        JoinBrokers join = steps.apply("join-dc_to", JoinBrokers.class);
-        Outcome outcome = rig.until(
-                new JoinBrokersHandler(rig.links()),
+        JoinBrokers join = steps.findStep("join-dc_to", JoinBrokers.class);
+        Outcome outcome = rig.pollUntil(
+                new JoinBrokersHandler(rig.connections()),
                 new JoinBrokers(join.datacenter(), join.brokers().subList(0, 1), join.settings()),
                 Outcome.Blocked.class::isInstance);
         // Its certificate is that of the old broker, so the other tests must not be sent to it.
-        steps.discard(provision, first);
+        steps.deleteNode(provision, first);
         await().atMost(Duration.ofMinutes(3))
                 .ignoreExceptions()
-                .until(() -> rig.links().getCluster(rig.cluster()).readLiveBrokers().ids().size() == 1);
+                .until(() -> rig.connections().getCluster(rig.cluster()).readLiveBrokers().ids().size() == 1);
 
         assertThat(outcome.toString())
                 .contains("dc-to-1: listener PLAIN is not set, expected SASL_PLAINTEXT")
@@ -160,7 +160,7 @@ class KafkaAccessIT {
         KafkaView view = lookingWithCanary("payments");
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> felt(view).maxWait().isPresent());
-        LabNode broker = TestPair.source();
+        LabNode broker = KafkaClusterPair.sourceNode();
 
         broker.freeze();
         try {
@@ -185,16 +185,16 @@ class KafkaAccessIT {
         KafkaView other = lookingWithCanary("nowhere");
 
         assertThat(felt(other)).isEqualTo(ProducerLatency.LatencyReading.failed("there is no topic nowhere"));
-        assertThat(rig.look().hasTopic("nowhere")).isFalse();
+        assertThat(rig.readView().hasTopic("nowhere")).isFalse();
     }
 
     @Test
     void aCanaryThatIsNotLetInSaysSoAndDoesNotKeepTrying() throws Exception {
         KafkaView view = lookingWithCanary("payments");
         rig.close();
-        SecuredListeners.write("rotated", "convoy-user:not-the-password");
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION)
-                .reachedBy(LISTENERS.scram(SecuredListeners.reference("rotated")), Optional.empty())
+        SecuredListeners.writeSecret("rotated", "convoy-user:not-the-password");
+        rig = new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION)
+                .withAccess(LISTENERS.scramAccess(SecuredListeners.secretReference("rotated")), Optional.empty())
                 .withCanary("payments");
 
         await().atMost(Duration.ofMinutes(3))
@@ -218,7 +218,7 @@ class KafkaAccessIT {
     void missingRightsAndAGroupThatConvoyMayNotDescribeAreNamedWhenPlanning() throws Exception {
         rig = AclScenarios.rigWithOrdinaryLogin();
         try (AclScenarios scenarios = new AclScenarios(rig)) {
-            scenarios.withholdRights();
+            scenarios.withholdPermissions();
         }
     }
 
@@ -229,10 +229,10 @@ class KafkaAccessIT {
     }
 
     private KafkaView lookingWithCanary(String topic) {
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION)
-                .reachedBy(LISTENERS.scram(SecuredListeners.LOGIN), Optional.empty())
+        rig = new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION)
+                .withAccess(LISTENERS.scramAccess(SecuredListeners.LOGIN), Optional.empty())
                 .withCanary(topic);
-        return rig.look();
+        return rig.readView();
     }
 
     private long stallMillis(KafkaView view) {
@@ -244,10 +244,10 @@ class KafkaAccessIT {
     }
 
     private ChangePlan planned(Access access) {
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION, MirrorMakerPlanBuilder.STRATEGY)
-                .reachedBy(access, Optional.empty())
-                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
-        return TwoClusterPlanner.forMirrorMaker(PlanningSnapshotReader.forTwoClusters(rig.links()))
+        rig = new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION, MirrorMakerPlanBuilder.STRATEGY)
+                .withAccess(access, Optional.empty())
+                .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
+        return TwoClusterPlanner.forMirrorMaker(PlanningSnapshotReader.forTwoClusters(rig.connections()))
                 .createPlan("lab", rig.cluster());
     }
 

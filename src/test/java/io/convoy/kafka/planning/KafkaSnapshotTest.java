@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.NonConsumerGroup.GroupKind;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
@@ -23,20 +23,20 @@ class KafkaSnapshotTest {
 
     @Test
     void theChoiceFollowsFromWhatWasSeen() {
-        KafkaPlanningSnapshot seen = new KafkaPlanningSnapshot(MOVE, PaymentsView.healthy().quorum(), List.of("INTERNAL", "PUBLIC"));
+        KafkaPlanningSnapshot snapshot = new KafkaPlanningSnapshot(MOVE, PaymentsClusterFixture.healthy().quorum(), List.of("INTERNAL", "PUBLIC"));
 
-        assertThat(seen.chooseStrategy().proposedStrategy()).isEqualTo("kafka-shared-cluster");
-        assertThat(seen.chooseStrategy().rationale()).contains("must offer the listeners INTERNAL, PUBLIC");
+        assertThat(snapshot.chooseStrategy().proposedStrategy()).isEqualTo("kafka-shared-cluster");
+        assertThat(snapshot.chooseStrategy().rationale()).contains("must offer the listeners INTERNAL, PUBLIC");
     }
 
     @Test
     void noBrokersAreProposedToJoinWhereStrimziRunsTheOthers() {
-        KafkaPlanningSnapshot seen =
-                new KafkaPlanningSnapshot(MOVE, PaymentsView.healthy().quorum(), List.of("PLAIN-9092", "REPLICATION-9091"));
+        KafkaPlanningSnapshot snapshot =
+                new KafkaPlanningSnapshot(MOVE, PaymentsClusterFixture.healthy().quorum(), List.of("PLAIN-9092", "REPLICATION-9091"));
 
-        assertThat(seen.chooseStrategy().drawbacksOf("kafka-shared-cluster"))
+        assertThat(snapshot.chooseStrategy().drawbacksOf("kafka-shared-cluster"))
                 .containsExactly("Strimzi runs its brokers, and no brokers from elsewhere can join them");
-        assertThat(seen.chooseStrategy().blockingReason().orElseThrow()).contains("target.orderMatters");
+        assertThat(snapshot.chooseStrategy().blockingReason().orElseThrow()).contains("target.orderMatters");
     }
 
     @ParameterizedTest
@@ -54,12 +54,12 @@ class KafkaSnapshotTest {
                 new NonConsumerGroup("mails", GroupKind.SHARE, true),
                 new NonConsumerGroup("orders", GroupKind.SHARE, false),
                 new NonConsumerGroup("totals", GroupKind.STREAMS, true));
-        KafkaPlanningSnapshot seen = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
+        KafkaPlanningSnapshot snapshot = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
         KafkaPlanningSnapshot none = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of());
         ChangePlan plan = planned(strategy);
 
         assertThat(none.addNonConsumerGroupFindings(plan)).isEqualTo(plan);
-        assertThat(seen.addNonConsumerGroupFindings(plan).findings())
+        assertThat(snapshot.addNonConsumerGroupFindings(plan).findings())
                 .filteredOn(finding -> finding.subject().equals(subject))
                 .singleElement()
                 .satisfies(finding -> {
@@ -71,7 +71,7 @@ class KafkaSnapshotTest {
 
     private static ChangePlan planned(String strategy) {
         return switch (strategy) {
-            case SharedClusterPlanBuilder.STRATEGY -> SharedClusterPlanBuilder.build("fleet", PaymentsView.healthy());
+            case SharedClusterPlanBuilder.STRATEGY -> SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.healthy());
             case MirrorMakerPlanBuilder.STRATEGY -> MirrorMakerPlanBuilder.build("fleet", MOVE);
             default -> DrainOutPlanBuilder.build("fleet", MOVE);
         };

@@ -33,11 +33,11 @@ public final class SecuredListeners {
 
     public static final String PASSWORD = "open-sesame-97";
     static final Path FOLDER = Path.of("target", "lab-secrets").toAbsolutePath();
-    public static final SecretReference LOGIN = reference("ledger");
+    public static final SecretReference LOGIN = secretReference("ledger");
 
     public static final String USER = "convoy-user";
     private static final String STORE_PASSWORD = "store-password-31";
-    private static final String MODULES = "org.apache.kafka.common.security.";
+    private static final String LOGIN_MODULE_PACKAGE = "org.apache.kafka.common.security.";
     private static final int SCRAM_PORT = 9094;
     private static final int PLAIN_PORT = 9095;
     private static final int MUTUAL_PORT = 9096;
@@ -60,11 +60,11 @@ public final class SecuredListeners {
                 "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SCRAM:SASL_SSL,PLAIN:SASL_PLAINTEXT,MUTUAL:SSL");
         settings.put("listener.name.scram.sasl.enabled.mechanisms", "SCRAM-SHA-512");
         settings.put(
-                "listener.name.scram.scram-sha-512.sasl.jaas.config", MODULES + "scram.ScramLoginModule required;");
+                "listener.name.scram.scram-sha-512.sasl.jaas.config", LOGIN_MODULE_PACKAGE + "scram.ScramLoginModule required;");
         settings.put("listener.name.plain.sasl.enabled.mechanisms", "PLAIN");
         settings.put(
                 "listener.name.plain.plain.sasl.jaas.config",
-                MODULES + "plain.PlainLoginModule required user_" + USER + "=\"" + PASSWORD + "\";");
+                LOGIN_MODULE_PACKAGE + "plain.PlainLoginModule required user_" + USER + "=\"" + PASSWORD + "\";");
         settings.put("listener.name.mutual.ssl.client.auth", "required");
         settings.put("ssl.keystore.location", path("broker.p12"));
         settings.put("ssl.keystore.password", STORE_PASSWORD);
@@ -79,21 +79,21 @@ public final class SecuredListeners {
         return settings().keySet().stream()
                 .filter(Provisioning::isSecret)
                 .collect(Collectors.toMap(
-                        key -> key, key -> "${" + reference(key).value() + "}"));
+                        key -> key, key -> "${" + secretReference(key).value() + "}"));
     }
 
     /** Creates the files that the settings refer to. Call it before the broker starts. */
-    public void makeSecrets() {
+    public void createSecrets() {
         try {
             Files.createDirectories(FOLDER);
-            makeKeys("broker.p12", "trust.p12");
-            makeKeys("client.p12", "clients.p12");
-            write("ledger", USER + ":" + PASSWORD);
-            write("ledger.user", USER);
-            write("ledger.password", PASSWORD);
-            write("store", STORE_PASSWORD);
+            createKeyAndTrustStore("broker.p12", "trust.p12");
+            createKeyAndTrustStore("client.p12", "clients.p12");
+            writeSecret("ledger", USER + ":" + PASSWORD);
+            writeSecret("ledger.user", USER);
+            writeSecret("ledger.password", PASSWORD);
+            writeSecret("store", STORE_PASSWORD);
             for (String key : secretReferences().keySet()) {
-                write(key, settings().getOrDefault(key, ""));
+                writeSecret(key, settings().getOrDefault(key, ""));
             }
         } catch (Exception e) {
             throw new AssertionError("No secrets for the lab", e);
@@ -108,23 +108,23 @@ public final class SecuredListeners {
                 .get();
     }
 
-    static void write(String file, String text) throws Exception {
+    static void writeSecret(String file, String text) throws Exception {
         Files.writeString(FOLDER.resolve(file), text);
     }
 
-    static SecretReference reference(String file) {
+    static SecretReference secretReference(String file) {
         return new SecretReference("file:" + path(file));
     }
 
-    public Access scram(SecretReference login) {
-        return access(SCRAM_PORT, Optional.of(login), Protocol.SASL_SSL, Mechanism.SCRAM_SHA_512, "trust.p12");
+    public Access scramAccess(SecretReference login) {
+        return buildAccess(SCRAM_PORT, Optional.of(login), Protocol.SASL_SSL, Mechanism.SCRAM_SHA_512, "trust.p12");
     }
 
-    Access scramTrusting(String store) {
-        return access(SCRAM_PORT, Optional.of(LOGIN), Protocol.SASL_SSL, Mechanism.SCRAM_SHA_512, store);
+    Access scramAccessTrusting(String store) {
+        return buildAccess(SCRAM_PORT, Optional.of(LOGIN), Protocol.SASL_SSL, Mechanism.SCRAM_SHA_512, store);
     }
 
-    Access plain(SecretReference login, Mechanism mechanism) {
+    Access plainAccess(SecretReference login, Mechanism mechanism) {
         return new Access(
                 List.of(new Endpoint(address, PLAIN_PORT)),
                 Optional.of(login),
@@ -133,27 +133,27 @@ public final class SecuredListeners {
                         Protocol.SASL_PLAINTEXT, Optional.of(mechanism), Optional.empty(), Optional.empty())));
     }
 
-    Access mutual(Optional<Store> keys) {
+    Access mutualTlsAccess(Optional<Store> keys) {
         return new Access(
                 List.of(new Endpoint(address, MUTUAL_PORT)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new KafkaSecurity(
-                        Protocol.SSL, Optional.empty(), Optional.of(store("trust.p12", "store")), keys)));
+                        Protocol.SSL, Optional.empty(), Optional.of(storeReference("trust.p12", "store")), keys)));
     }
 
-    private Access access(
+    private Access buildAccess(
             int port, Optional<SecretReference> login, Protocol protocol, Mechanism mechanism, String trustStore) {
         return new Access(
                 List.of(new Endpoint(address, port)),
                 login,
                 Optional.empty(),
                 Optional.of(new KafkaSecurity(
-                        protocol, Optional.of(mechanism), Optional.of(store(trustStore, "store")), Optional.empty())));
+                        protocol, Optional.of(mechanism), Optional.of(storeReference(trustStore, "store")), Optional.empty())));
     }
 
-    static Store store(String file, String password) {
-        return new Store(reference(file), Optional.of(reference(password)));
+    static Store storeReference(String file, String password) {
+        return new Store(secretReference(file), Optional.of(secretReference(password)));
     }
 
     private static String path(String file) {
@@ -161,8 +161,8 @@ public final class SecuredListeners {
     }
 
     /** Creates a key store with a key for this address, and a trust store with its certificate. */
-    private void makeKeys(String keys, String certificates) throws Exception {
-        Files.deleteIfExists(FOLDER.resolve(keys));
+    private void createKeyAndTrustStore(String keyStoreFile, String trustStoreFile) throws Exception {
+        Files.deleteIfExists(FOLDER.resolve(keyStoreFile));
         Process keytool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
@@ -184,21 +184,21 @@ public final class SecuredListeners {
                         "-storepass",
                         STORE_PASSWORD,
                         "-keystore",
-                        path(keys))
+                        path(keyStoreFile))
                 .inheritIO()
                 .start();
         if (keytool.waitFor() != 0) {
-            throw new AssertionError("keytool made no " + keys);
+            throw new AssertionError("keytool made no " + keyStoreFile);
         }
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        try (InputStream stream = new FileInputStream(path(keys))) {
-            own.load(stream, STORE_PASSWORD.toCharArray());
+        KeyStore keyStore = KeyStore.getInstance("PKCS12");
+        try (InputStream stream = new FileInputStream(path(keyStoreFile))) {
+            keyStore.load(stream, STORE_PASSWORD.toCharArray());
         }
-        KeyStore believed = KeyStore.getInstance("PKCS12");
-        believed.load(null, null);
-        believed.setCertificateEntry("lab", own.getCertificate("lab"));
-        try (OutputStream stream = new FileOutputStream(path(certificates))) {
-            believed.store(stream, STORE_PASSWORD.toCharArray());
+        KeyStore trustStore = KeyStore.getInstance("PKCS12");
+        trustStore.load(null, null);
+        trustStore.setCertificateEntry("lab", keyStore.getCertificate("lab"));
+        try (OutputStream stream = new FileOutputStream(path(trustStoreFile))) {
+            trustStore.store(stream, STORE_PASSWORD.toCharArray());
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.convoy.kafka.reassignment;
 
-import static io.convoy.kafka.reassignment.Planning.brokers;
-import static io.convoy.kafka.reassignment.Planning.first;
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.ids;
-import static io.convoy.kafka.reassignment.Planning.plan;
-import static io.convoy.kafka.reassignment.Planning.refusal;
-import static io.convoy.kafka.reassignment.Planning.set;
-import static io.convoy.kafka.reassignment.Planning.with;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.expectBlockers;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIdSet;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
@@ -25,17 +25,17 @@ import org.junit.jupiter.api.Test;
 /** A broker is gone for good while partitions move; what lives goes on, there or back. */
 class LostBrokerTest {
 
-    private static final List<Broker> SOURCES = brokers(1, "a", "b", "c");
-    private static final List<Broker> DESTINATIONS = brokers(11, "a", "b", "c", "a");
-    private static final PartitionState ORDERS = healthy("orders", 0, "1GiB", 1, 2, 3);
+    private static final List<Broker> SOURCES = brokersInRacks(1, "a", "b", "c");
+    private static final List<Broker> DESTINATIONS = brokersInRacks(11, "a", "b", "c", "a");
+    private static final PartitionState ORDERS = healthyPartition("orders", 0, "1GiB", 1, 2, 3);
 
     @Test
     void aLostSourceBrokerHoldsNobodyUp() {
-        PartitionState left = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
+        PartitionState left = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(2)), brokerIdSet(2, 3)));
 
-        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, set(1), false));
+        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, brokerIdSet(1), false));
 
-        assertThat(ModelMove.first(plan).get(0))
+        assertThat(ModelReassignment.firstOperations(plan).get(0))
                 .isInstanceOfSatisfying(ReassignmentOperation.Add.class, add -> assertThat(
                                 add.replicas().findReplicas(ORDERS.id()).orElseThrow())
                         .hasSize(3)
@@ -44,11 +44,11 @@ class LostBrokerTest {
 
     @Test
     void whatALostDestinationBrokerWasToGetGoesToAnother() {
-        AssignmentDecision settled = plan(first(List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
+        AssignmentDecision decision = plan(initialRequest(List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
                 .decision();
-        List<BrokerId> before = settled.to().findReplicas(ORDERS.id()).orElseThrow();
+        List<BrokerId> before = decision.to().findReplicas(ORDERS.id()).orElseThrow();
         BrokerId lost = before.get(1);
-        PartitionState under = with(
+        PartitionState under = withReplicas(
                 ORDERS,
                 new Replicas(
                         before,
@@ -63,7 +63,7 @@ class LostBrokerTest {
         ReassignmentPlan plan = plan(new ReassignmentRequest(
                 List.of(under.withoutBrokers(Set.of(lost))),
                 new SourceAndDestination(SOURCES, alive, Set.of(lost), false),
-                settled,
+                decision,
                 ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSize(3).doesNotContain(lost);
@@ -73,10 +73,10 @@ class LostBrokerTest {
     void theWayThereNeedsAsManyBrokersAsReplicasAndTheWayBackTakesWhatLives() {
         List<Broker> two = DESTINATIONS.subList(0, 2);
 
-        assertThat(refusal(request(List.of(ORDERS), SOURCES, two, set(13), false)))
+        assertThat(expectBlockers(request(List.of(ORDERS), SOURCES, two, brokerIdSet(13), false)))
                 .extracting(Object::toString)
                 .anyMatch(reason -> reason.contains("too few for the replication factor"));
-        assertThat(plan(request(List.of(ORDERS), SOURCES, two, set(13), true))
+        assertThat(plan(request(List.of(ORDERS), SOURCES, two, brokerIdSet(13), true))
                         .decision()
                         .to()
                         .findReplicas(ORDERS.id())
@@ -88,9 +88,9 @@ class LostBrokerTest {
     void whatCameMeanwhileGoesBackToFewerRacksAndBrokersAndToDisksThatWereAsFullBefore() {
         Broker full = new Broker(new BrokerId(1), Optional.of("a"), Optional.of(ByteSize.parse("1MiB")));
         List<Broker> old = List.of(full, new Broker(new BrokerId(2), Optional.of("a"), Optional.empty()));
-        PartitionState fresh = healthy("fresh", 0, "1GiB", 11, 12, 13);
+        PartitionState fresh = healthyPartition("fresh", 0, "1GiB", 11, 12, 13);
 
-        assertThat(refusal(request(List.of(fresh), DESTINATIONS, old, Set.of(), false)))
+        assertThat(expectBlockers(request(List.of(fresh), DESTINATIONS, old, Set.of(), false)))
                 .isNotEmpty();
         assertThat(plan(request(List.of(fresh), DESTINATIONS, old, Set.of(), true))
                         .decision()
@@ -102,44 +102,44 @@ class LostBrokerTest {
 
     @Test
     void aPartitionThatIsFirstSeenWithALostReplicaKeepsItsReplicationFactor() {
-        PartitionState left = with(ORDERS, Replicas.withoutReassignment(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
+        PartitionState left = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(2)), brokerIdSet(2, 3)));
 
-        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, set(1), false));
+        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, brokerIdSet(1), false));
 
         assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSize(3);
     }
 
     @Test
     void theWayBackEndsACopyToALostBroker() {
-        PartitionState stuck = with(
-                ORDERS, new Replicas(ids(14, 1, 2, 3), Optional.of(new BrokerId(1)), set(1, 2, 3), set(14), Set.of()));
+        PartitionState stuck = withReplicas(
+                ORDERS, new Replicas(brokerIds(14, 1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), brokerIdSet(14), Set.of()));
 
-        ReassignmentPlan plan = plan(request(List.of(stuck), DESTINATIONS.subList(0, 3), SOURCES, set(14), true));
+        ReassignmentPlan plan = plan(request(List.of(stuck), DESTINATIONS.subList(0, 3), SOURCES, brokerIdSet(14), true));
 
-        assertThat(ModelMove.first(plan)).singleElement().isInstanceOf(ReassignmentOperation.Finish.class);
+        assertThat(ModelReassignment.firstOperations(plan)).singleElement().isInstanceOf(ReassignmentOperation.Finish.class);
     }
 
     @Test
     void aCopyToSeveralBrokersIsAskedForAnewWhenOneOfThemIsLost() {
-        PartitionState stuck = with(
+        PartitionState stuck = withReplicas(
                 ORDERS,
-                new Replicas(ids(11, 14, 1, 2, 3), Optional.of(new BrokerId(1)), set(1, 2, 3), set(11, 14), Set.of()));
+                new Replicas(brokerIds(11, 14, 1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), brokerIdSet(11, 14), Set.of()));
 
-        ReassignmentPlan plan = plan(request(List.of(stuck), SOURCES, DESTINATIONS.subList(0, 3), set(14), false));
+        ReassignmentPlan plan = plan(request(List.of(stuck), SOURCES, DESTINATIONS.subList(0, 3), brokerIdSet(14), false));
 
-        assertThat(ModelMove.first(plan)).singleElement().isInstanceOf(ReassignmentOperation.Add.class);
+        assertThat(ModelReassignment.firstOperations(plan)).singleElement().isInstanceOf(ReassignmentOperation.Add.class);
     }
 
     @Test
     void aTopicThatWasCreatedOnBothSidesLeavesTheNewBrokersOnTheWayBack() {
         SourceAndDestination sides = new SourceAndDestination(SOURCES, DESTINATIONS);
-        List<PartitionState> mixed = List.of(healthy("orders", 0, "1GiB", 1, 12, 13));
-        AssignmentDecision there = plan(first(mixed, sides)).decision();
+        List<PartitionState> mixed = List.of(healthyPartition("orders", 0, "1GiB", 1, 12, 13));
+        AssignmentDecision there = plan(initialRequest(mixed, sides)).decision();
 
         ReassignmentPlan back =
                 plan(new ReassignmentRequest(mixed, sides, there, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)).reversed());
 
-        assertThat(back.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSameElementsAs(ids(1, 2, 3));
+        assertThat(back.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSameElementsAs(brokerIds(1, 2, 3));
     }
 
     private static ReassignmentRequest request(

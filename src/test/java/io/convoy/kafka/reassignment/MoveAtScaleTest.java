@@ -30,11 +30,11 @@ class MoveAtScaleTest {
         ReassignmentRequest request = BenchmarkCluster.replaced(partitions, brokers, brokers)
                 .holding(TOTAL)
                 .request(AssignmentDecision.NONE);
-        ReassignmentPlan plan = Planning.plan(request);
+        ReassignmentPlan plan = ReassignmentFixtures.plan(request);
         CopyRates rates = new CopyRates(megabytesPerSecond * 1_000_000L, 300_000_000L);
         Duration busiest = CopyWorkload.of(plan).durationAt(rates);
 
-        Duration took = new SimulatedCluster(request, rates).move(plan, new Limits(3, 1), look);
+        Duration took = new SimulatedCluster(request, rates).simulateReassignment(plan, new Limits(3, 1), look);
 
         System.out.printf(
                 "%d partitions, %d + %d brokers, %d MB/s: %.1f h, busiest broker alone %.1f h%n",

@@ -27,26 +27,26 @@ class PlanningBenchmark {
     @Test
     void planSideBySide() throws Exception {
         String classPath = Stream.concat(
-                        Stream.of(place(ReassignmentPlanner.class), place(PlanningSideBySide.class)),
+                        Stream.of(codeLocation(ReassignmentPlanner.class), codeLocation(PlannerComparison.class)),
                         new ServerJarResolver(LabHome.standard()).resolveJars(TOOLS).jars().stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
-        Process planners = new ProcessBuilder(
+        Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx2g",
                         "-cp",
                         classPath,
-                        PlanningSideBySide.class.getName())
+                        PlannerComparison.class.getName())
                 .redirectErrorStream(true)
                 .start();
-        try (BufferedReader lines = planners.inputReader()) {
+        try (BufferedReader lines = process.inputReader()) {
             lines.lines().forEach(System.out::println);
         }
 
-        assertThat(planners.waitFor()).isZero();
+        assertThat(process.waitFor()).isZero();
     }
 
-    private static Path place(Class<?> type) throws URISyntaxException {
+    private static Path codeLocation(Class<?> type) throws URISyntaxException {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 }

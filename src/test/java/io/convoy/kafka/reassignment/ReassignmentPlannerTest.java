@@ -1,12 +1,12 @@
 package io.convoy.kafka.reassignment;
 
-import static io.convoy.kafka.reassignment.Planning.brokers;
-import static io.convoy.kafka.reassignment.Planning.first;
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.ids;
-import static io.convoy.kafka.reassignment.Planning.plan;
-import static io.convoy.kafka.reassignment.Planning.topic;
-import static io.convoy.kafka.reassignment.Planning.with;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
@@ -31,18 +31,18 @@ import org.junit.jupiter.api.Test;
 class ReassignmentPlannerTest {
 
     private static final SourceAndDestination SIDES =
-            new SourceAndDestination(brokers(1, "a", "b", "c"), brokers(11, "a", "b", "c"));
+            new SourceAndDestination(brokersInRacks(1, "a", "b", "c"), brokersInRacks(11, "a", "b", "c"));
     private static final PartitionId ORDERS = new PartitionId("orders", 0);
-    private static final List<PartitionState> ONE = List.of(healthy("orders", 0, "1GiB", 1, 2, 3));
+    private static final List<PartitionState> ONE = List.of(healthyPartition("orders", 0, "1GiB", 1, 2, 3));
 
     @Test
     void crossingOnceBringsOneReplicaAcrossAndTheOthersFromThere() {
-        ReassignmentPlan plan = plan(first(ONE, SIDES));
+        ReassignmentPlan plan = plan(initialRequest(ONE, SIDES));
 
         List<BrokerId> target = plan.decision().to().findReplicas(ORDERS).orElseThrow();
         assertThat(asked(ONE, plan))
                 .containsExactly(
-                        new ReassignmentOperation.Add(only(ids(target.get(0).value(), 1, 2, 3))),
+                        new ReassignmentOperation.Add(only(brokerIds(target.get(0).value(), 1, 2, 3))),
                         new ReassignmentOperation.Elect(Map.of(ORDERS, target.get(0))),
                         new ReassignmentOperation.Finish(only(target)));
         assertThat(plan.forecast()).isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("1GiB"), size("2GiB")));
@@ -51,12 +51,12 @@ class ReassignmentPlannerTest {
     @Test
     void everyReplicaAcrossIsThereBeforeTheLeaderMoves() {
         ReassignmentPlan plan =
-                plan(Planning.with(first(ONE, SIDES), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.EVERY_REPLICA)));
+                plan(ReassignmentFixtures.withOptions(initialRequest(ONE, SIDES), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.EVERY_REPLICA)));
 
         List<BrokerId> target = plan.decision().to().findReplicas(ORDERS).orElseThrow();
         assertThat(asked(ONE, plan))
                 .containsExactly(
-                        new ReassignmentOperation.Add(only(Stream.concat(target.stream(), ids(1, 2, 3).stream())
+                        new ReassignmentOperation.Add(only(Stream.concat(target.stream(), brokerIds(1, 2, 3).stream())
                                 .toList())),
                         new ReassignmentOperation.Elect(Map.of(ORDERS, target.get(0))),
                         new ReassignmentOperation.Finish(only(target)));
@@ -66,13 +66,13 @@ class ReassignmentPlannerTest {
     @Test
     void eachReplicaIsReplacedInItsOwnRack() {
         SourceAndDestination sides =
-                new SourceAndDestination(brokers(1, "a", "b", "c"), brokers(11, "a", "b", "c", "a", "b", "c"));
+                new SourceAndDestination(brokersInRacks(1, "a", "b", "c"), brokersInRacks(11, "a", "b", "c", "a", "b", "c"));
         List<PartitionState> partitions = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
-            partitions.add(healthy("pairs", i, "1GiB", 1 + i % 3, 1 + (i + 1) % 3));
+            partitions.add(healthyPartition("pairs", i, "1GiB", 1 + i % 3, 1 + (i + 1) % 3));
         }
 
-        ReassignmentPlan plan = plan(first(partitions, sides));
+        ReassignmentPlan plan = plan(initialRequest(partitions, sides));
 
         for (PartitionState state : partitions) {
             assertThat(racks(plan.decision().to().findReplicas(state.id()).orElseThrow(), sides))
@@ -82,18 +82,18 @@ class ReassignmentPlannerTest {
 
     @Test
     void whatIsUnderWayKeepsItsPlace() {
-        ReassignmentRequest request = first(topic("orders", 9, "1GiB", 1, 2, 3), SIDES);
+        ReassignmentRequest request = initialRequest(healthyTopic("orders", 9, "1GiB", 1, 2, 3), SIDES);
         ReassignmentPlan plan = plan(request);
         PartitionId last = new PartitionId("orders", 8);
         BrokerId leader = plan.decision().to().findReplicas(last).orElseThrow().get(0);
         List<PartitionState> now = request.partitions().stream()
                 .map(state -> state.id().equals(last)
-                        ? with(
+                        ? withReplicas(
                                 state,
                                 new Replicas(
-                                        ids(leader.value(), 1, 2, 3),
+                                        brokerIds(leader.value(), 1, 2, 3),
                                         Optional.of(new BrokerId(1)),
-                                        Planning.set(1, 2, 3),
+                                        ReassignmentFixtures.brokerIdSet(1, 2, 3),
                                         Set.of(leader),
                                         Set.of()))
                         : state)
@@ -106,22 +106,22 @@ class ReassignmentPlannerTest {
 
     @Test
     void whatIsInTheDestinationStaysAndLeads() {
-        PartitionState stretched = healthy("orders", 0, "1GiB", 1, 12, 3);
+        PartitionState stretched = healthyPartition("orders", 0, "1GiB", 1, 12, 3);
 
-        ReassignmentPlan plan = plan(first(List.of(stretched), SIDES));
+        ReassignmentPlan plan = plan(initialRequest(List.of(stretched), SIDES));
 
         assertThat(plan.decision().to().findReplicas(ORDERS).orElseThrow())
                 .startsWith(new BrokerId(12))
-                .containsExactlyInAnyOrderElementsOf(ids(11, 12, 13));
+                .containsExactlyInAnyOrderElementsOf(brokerIds(11, 12, 13));
         assertThat(plan.forecast().crossSiteBytes()).isEqualTo(size("0B"));
         assertThat(plan.forecast().localBytes()).isEqualTo(size("2GiB"));
     }
 
     @Test
     void aTopicCreatedMeanwhileIsPlannedAndTheOthersStayAsDecided() {
-        ReassignmentPlan plan = plan(first(ONE, SIDES));
+        ReassignmentPlan plan = plan(initialRequest(ONE, SIDES));
         List<PartitionState> now = new ArrayList<>(ONE);
-        now.add(healthy("new", 0, "1GiB", 3, 1));
+        now.add(healthyPartition("new", 0, "1GiB", 3, 1));
 
         ReassignmentPlan later =
                 plan(new ReassignmentRequest(now, SIDES, plan.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
@@ -134,13 +134,13 @@ class ReassignmentPlannerTest {
 
     @Test
     void aTargetOnABrokerThatIsGivenUpIsChosenAnewWithTheSameReplicationFactor() {
-        ReassignmentRequest request = first(ONE, SIDES);
+        ReassignmentRequest request = initialRequest(ONE, SIDES);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(ONE, SIDES, state -> {});
-        kafka.carryOut(ModelMove.first(plan));
+        kafka.execute(ModelReassignment.firstOperations(plan));
         int lost = plan.decision().to().findReplicas(ORDERS).orElseThrow().get(0).value();
         List<Broker> sources = new ArrayList<>(SIDES.sources());
-        List<Broker> destinations = new ArrayList<>(brokers(21, "a", "b", "c"));
+        List<Broker> destinations = new ArrayList<>(brokersInRacks(21, "a", "b", "c"));
         SIDES.destinations().forEach(broker -> (broker.id().value() == lost ? sources : destinations).add(broker));
 
         ReassignmentPlan later = plan(new ReassignmentRequest(
@@ -148,28 +148,28 @@ class ReassignmentPlannerTest {
                 new SourceAndDestination(sources, destinations),
                 plan.decision(),
                 request.options()));
-        ModelMove.carryOut(later, kafka);
+        ModelReassignment.execute(later, kafka);
 
         assertThat(kafka.partition(ORDERS).replicas().assigned())
                 .hasSize(3)
                 .doesNotContain(new BrokerId(lost))
-                .doesNotContainAnyElementsOf(ids(1, 2, 3));
+                .doesNotContainAnyElementsOf(brokerIds(1, 2, 3));
     }
 
     @Test
     void anUndoBeforeTheLastPhaseCopiesNothing() {
-        ReassignmentRequest request = first(topic("orders", 6, "1GiB", 1, 2, 3), SIDES);
+        ReassignmentRequest request = initialRequest(healthyTopic("orders", 6, "1GiB", 1, 2, 3), SIDES);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), SIDES, state -> {});
-        ReassignmentScheduler moves = new ReassignmentScheduler(plan);
+        ReassignmentScheduler scheduler = new ReassignmentScheduler(plan);
         for (int look = 0; look < 6; look++) {
-            moves.nextOperations(new Limits(6, 6)).stream()
+            scheduler.nextOperations(new Limits(6, 6)).stream()
                     .filter(move -> move.phase() != ReassignmentOperation.Phase.FINISH)
-                    .forEach(move -> kafka.carryOut(move, move.partitions()));
-            moves.updateStates(kafka.partitions());
+                    .forEach(move -> kafka.execute(move, move.partitions()));
+            scheduler.updateStates(kafka.partitions());
         }
 
-        ReassignmentPlan undo = plan(Planning.later(request, plan, kafka).reversed());
+        ReassignmentPlan undo = plan(ReassignmentFixtures.followUpRequest(request, plan, kafka).reversed());
 
         assertThat(undo.forecast().replicas()).isZero();
         assertThat(undo.isComplete()).isFalse();
@@ -177,19 +177,19 @@ class ReassignmentPlannerTest {
 
     @Test
     void replicasThatSomebodyHasAddedSinceAPartitionArrivedStay() {
-        AssignmentDecision settled =
-                plan(first(topic("orders", 1, "1GiB", 1, 2), SIDES)).decision();
-        List<PartitionState> grown = topic("orders", 1, "1GiB", 11, 12, 13);
+        AssignmentDecision decision =
+                plan(initialRequest(healthyTopic("orders", 1, "1GiB", 1, 2), SIDES)).decision();
+        List<PartitionState> grown = healthyTopic("orders", 1, "1GiB", 11, 12, 13);
 
         ReassignmentPlan later =
-                plan(new ReassignmentRequest(grown, SIDES, settled, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
+                plan(new ReassignmentRequest(grown, SIDES, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         assertThat(later.isComplete()).isTrue();
     }
 
     @Test
     void anEmptyClusterHasNothingToDo() {
-        assertThat(plan(first(List.of(), SIDES)).isComplete()).isTrue();
+        assertThat(plan(initialRequest(List.of(), SIDES)).isComplete()).isTrue();
     }
 
     private static Set<String> racks(List<BrokerId> brokers, SourceAndDestination sides) {
@@ -200,7 +200,7 @@ class ReassignmentPlannerTest {
     }
 
     private static List<ReassignmentOperation> asked(List<PartitionState> partitions, ReassignmentPlan plan) {
-        return ModelMove.carryOut(plan, new KafkaModel(partitions, SIDES, state -> {}));
+        return ModelReassignment.execute(plan, new KafkaModel(partitions, SIDES, state -> {}));
     }
 
     private static Assignment only(List<BrokerId> replicas) {

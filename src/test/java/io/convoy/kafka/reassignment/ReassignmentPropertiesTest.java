@@ -1,7 +1,7 @@
 package io.convoy.kafka.reassignment;
 
-import static io.convoy.kafka.reassignment.Planning.later;
-import static io.convoy.kafka.reassignment.Planning.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.followUpRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.Assignment;
@@ -10,7 +10,7 @@ import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaModel;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.RandomKafka;
+import io.convoy.kafka.model.RandomClusterGenerator;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.PlacementBalance;
@@ -44,11 +44,11 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void everyStateOnTheWayIsSafeAndTheEndIsTheTarget(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.decision()));
 
-        ModelMove.carryOut(plan, kafka);
+        ModelReassignment.execute(plan, kafka);
 
         assertArrived(kafka, plan.decision().to());
         assertNothingIsLeft(request.sides().sources(), kafka);
@@ -57,7 +57,7 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void replicasAreInAsManyRacksAsTheDestinationAllows(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
 
         ReassignmentPlan plan = plan(request);
 
@@ -79,20 +79,20 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void whatMustMoveIsCopiedOnceAndAsForecast(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), state -> {});
 
-        ModelMove.carryOut(plan, kafka);
+        ModelReassignment.execute(plan, kafka);
 
         Set<BrokerId> sources = new HashSet<>(request.sides().brokersById().keySet());
         sources.removeAll(request.sides().destinationIds());
-        request.partitions().forEach(state -> assertThat(kafka.copies(state.id()))
+        request.partitions().forEach(state -> assertThat(kafka.copyCount(state.id()))
                 .isEqualTo((int) state.replicas().assigned().stream()
                         .filter(sources::contains)
                         .count()));
-        assertThat(kafka.bytesAcross()).isEqualTo(plan.forecast().crossSiteBytes().bytes());
-        assertThat(kafka.bytesInside())
+        assertThat(kafka.bytesAcrossLink()).isEqualTo(plan.forecast().crossSiteBytes().bytes());
+        assertThat(kafka.bytesInsideDestination())
                 .isEqualTo(plan.forecast().localBytes().bytes());
         assertThat(plan.forecast().ratioToMinimum()).isEqualTo(1);
     }
@@ -100,7 +100,7 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void nothingCrossesTheLinkForWhatIsInSyncThereHoweverLeadersAreSpread(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
         Set<BrokerId> destinations = request.sides().destinationIds();
 
         ReassignmentPlan plan = plan(new ReassignmentRequest(
@@ -116,33 +116,33 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void wheneverItIsPlannedAgainThePlanIsTheRestOfTheFirst(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), state -> {});
-        ModelMove move = new ModelMove(plan, kafka, limits(seed));
-        move.breakOff(new Random(seed));
+        ModelReassignment move = new ModelReassignment(plan, kafka, limits(seed));
+        move.runUntilInterrupted(new Random(seed));
 
-        ReassignmentPlan later = plan(later(request, plan, kafka));
+        ReassignmentPlan later = plan(followUpRequest(request, plan, kafka));
 
         assertThat(later.decision()).isEqualTo(plan.decision());
         ReassignmentScheduler rest = new ReassignmentScheduler(later);
-        assertThat(rest.pendingCount()).isEqualTo(move.moves().pendingCount());
-        assertThat(rest.remainingBytes()).isEqualTo(move.moves().remainingBytes());
+        assertThat(rest.pendingCount()).isEqualTo(move.scheduler().pendingCount());
+        assertThat(rest.remainingBytes()).isEqualTo(move.scheduler().remainingBytes());
     }
 
     @ParameterizedTest
     @MethodSource("clusters")
     void aPlanFromTheMiddleOfAMoveCopiesNothingAgain(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.decision()));
-        new ModelMove(plan, kafka, limits(seed)).breakOff(new Random(seed));
+        new ModelReassignment(plan, kafka, limits(seed)).runUntilInterrupted(new Random(seed));
 
-        ReassignmentPlan rest = plan(later(request, plan, kafka));
-        ModelMove.carryOut(rest, kafka);
+        ReassignmentPlan rest = plan(followUpRequest(request, plan, kafka));
+        ModelReassignment.execute(rest, kafka);
 
         assertArrived(kafka, plan.decision().to());
-        request.partitions().forEach(state -> assertThat(kafka.copies(state.id()))
+        request.partitions().forEach(state -> assertThat(kafka.copyCount(state.id()))
                 .isLessThanOrEqualTo(
                         plan.decision().to().findReplicas(state.id()).orElseThrow().size()));
     }
@@ -150,45 +150,45 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void fromAnyStateTheUndoLeadsBackSafely(long seed) {
-        ReassignmentRequest request = RandomKafka.fresh(seed);
+        ReassignmentRequest request = RandomClusterGenerator.healthyRequest(seed);
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(request.partitions(), request.sides(), safety(request, plan.decision()));
-        new ModelMove(plan, kafka, limits(seed)).breakOff(new Random(seed));
+        new ModelReassignment(plan, kafka, limits(seed)).runUntilInterrupted(new Random(seed));
 
-        ReassignmentRequest back = later(request, plan, kafka).reversed();
+        ReassignmentRequest back = followUpRequest(request, plan, kafka).reversed();
         ReassignmentPlan undo = plan(back);
-        ModelMove.carryOut(undo, kafka);
+        ModelReassignment.execute(undo, kafka);
 
         assertArrived(kafka, plan.decision().from());
-        assertThat(plan(later(back, undo, kafka)).isComplete()).isTrue();
+        assertThat(plan(followUpRequest(back, undo, kafka)).isComplete()).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("clusters")
     void theUndoCopiesOnlyWhatWasDropped(long seed) {
-        ReassignmentRequest request = RandomKafka.fresh(seed);
+        ReassignmentRequest request = RandomClusterGenerator.healthyRequest(seed);
         ReassignmentPlan plan = plan(request);
         KafkaModel there = new KafkaModel(request.partitions(), request.sides(), state -> {});
-        ModelMove move = new ModelMove(plan, there, limits(seed));
+        ModelReassignment move = new ModelReassignment(plan, there, limits(seed));
         for (int looks = new Random(seed).nextInt(30);
-                looks > 0 && !move.moves().isComplete();
+                looks > 0 && !move.scheduler().isComplete();
                 looks--) {
-            move.look();
+            move.poll();
         }
         Map<PartitionId, Integer> dropped = new HashMap<>();
         request.partitions().forEach(state -> dropped.put(state.id(), dropped(state, there)));
 
-        ReassignmentPlan undo = plan(later(request, plan, there).reversed());
+        ReassignmentPlan undo = plan(followUpRequest(request, plan, there).reversed());
         KafkaModel back = new KafkaModel(there.partitions(), request.sides().swapped(), state -> {});
-        ModelMove.carryOut(undo, back);
+        ModelReassignment.execute(undo, back);
 
-        dropped.forEach((id, count) -> assertThat(back.copies(id)).isEqualTo(count));
+        dropped.forEach((id, count) -> assertThat(back.copyCount(id)).isEqualTo(count));
     }
 
     @ParameterizedTest
     @MethodSource("clusters")
     void theSameClusterHasTheSamePlan(long seed) {
-        ReassignmentRequest request = RandomKafka.messy(seed);
+        ReassignmentRequest request = RandomClusterGenerator.partlyMovedRequest(seed);
         List<PartitionState> shuffled = new ArrayList<>(request.partitions());
         Collections.shuffle(shuffled, new Random(seed));
 
@@ -201,7 +201,7 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void whatIsNotEvenIsExplained(long seed) {
-        PlacementBalance balance = plan(RandomKafka.messy(seed)).balance();
+        PlacementBalance balance = plan(RandomClusterGenerator.partlyMovedRequest(seed)).balance();
 
         for (Deviation deviation : List.of(balance.bytes(), balance.replicas(), balance.leaders())) {
             assertThat(deviation.explanation().isPresent()).isEqualTo(deviation.percent() > Deviation.TARGET_PERCENT);
@@ -218,14 +218,14 @@ class ReassignmentPropertiesTest {
         return gone.size();
     }
 
-    private static Consumer<PartitionState> safety(ReassignmentRequest request, AssignmentDecision settled) {
+    private static Consumer<PartitionState> safety(ReassignmentRequest request, AssignmentDecision decision) {
         Map<PartitionId, PartitionState> before =
                 request.partitions().stream().collect(Collectors.toMap(PartitionState::id, state -> state));
         return now -> {
             Replicas replicas = now.replicas();
             Set<BrokerId> certain = new HashSet<>(replicas.inSync());
             certain.removeAll(replicas.adding());
-            List<BrokerId> target = settled.to().findReplicas(now.id()).orElseThrow();
+            List<BrokerId> target = decision.to().findReplicas(now.id()).orElseThrow();
             List<BrokerId> origin = java.util.Objects.requireNonNull(before.get(now.id()))
                     .replicas()
                     .assigned();

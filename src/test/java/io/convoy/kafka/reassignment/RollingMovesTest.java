@@ -1,10 +1,10 @@
 package io.convoy.kafka.reassignment;
 
-import static io.convoy.kafka.reassignment.Planning.brokers;
-import static io.convoy.kafka.reassignment.Planning.first;
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.plan;
-import static io.convoy.kafka.reassignment.Planning.topic;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.BrokerId;
@@ -24,41 +24,41 @@ import org.junit.jupiter.api.Test;
 class RollingMovesTest {
 
     private static final SourceAndDestination SIDES =
-            new SourceAndDestination(brokers(1, "a", "b", "c"), brokers(11, "a", "b", "c"));
+            new SourceAndDestination(brokersInRacks(1, "a", "b", "c"), brokersInRacks(11, "a", "b", "c"));
 
     @Test
     void aLargePartitionHoldsUpNoSmallOnes() {
-        List<PartitionState> partitions = topic("small", 20, "1MiB", 1, 2, 3);
-        PartitionState large = healthy("large", 0, "900GiB", 1, 2, 3);
+        List<PartitionState> partitions = healthyTopic("small", 20, "1MiB", 1, 2, 3);
+        PartitionState large = healthyPartition("large", 0, "900GiB", 1, 2, 3);
         partitions.add(large);
         KafkaModel kafka = model(partitions);
-        ReassignmentScheduler moves = new ReassignmentScheduler(plan(first(partitions, SIDES)));
+        ReassignmentScheduler scheduler = new ReassignmentScheduler(plan(initialRequest(partitions, SIDES)));
 
-        for (int look = 0; look < 200 && moves.pendingCount() > 1; look++) {
-            for (ReassignmentOperation next : moves.nextOperations(new Limits(2, 1))) {
+        for (int look = 0; look < 200 && scheduler.pendingCount() > 1; look++) {
+            for (ReassignmentOperation next : scheduler.nextOperations(new Limits(2, 1))) {
                 List<PartitionId> small = next.partitions().stream()
                         .filter(id -> !id.equals(large.id()))
                         .toList();
-                kafka.carryOut(next, small);
+                kafka.execute(next, small);
                 if (next.partitions().contains(large.id())) {
-                    kafka.begin(next, List.of(large.id()));
+                    kafka.beginOperation(next, List.of(large.id()));
                 }
             }
-            moves.updateStates(kafka.partitions());
+            scheduler.updateStates(kafka.partitions());
         }
 
-        assertThat(moves.startedPartitions()).containsExactly(large.id());
-        assertThat(moves.pendingCount()).isEqualTo(1);
+        assertThat(scheduler.startedPartitions()).containsExactly(large.id());
+        assertThat(scheduler.pendingCount()).isEqualTo(1);
     }
 
     @Test
     void noBrokerSendsOrReceivesMoreThanItsPlaces() {
-        List<PartitionState> partitions = topic("orders", 30, "1GiB", 1, 2, 3);
-        partitions.addAll(topic("views", 30, "1GiB", 2, 3, 1));
-        ReassignmentScheduler moves = new ReassignmentScheduler(plan(first(partitions, SIDES)));
+        List<PartitionState> partitions = healthyTopic("orders", 30, "1GiB", 1, 2, 3);
+        partitions.addAll(healthyTopic("views", 30, "1GiB", 2, 3, 1));
+        ReassignmentScheduler scheduler = new ReassignmentScheduler(plan(initialRequest(partitions, SIDES)));
 
-        List<ReassignmentOperation> next = moves.nextOperations(new Limits(4, 1));
-        List<ReassignmentOperation> again = moves.nextOperations(new Limits(4, 1));
+        List<ReassignmentOperation> next = scheduler.nextOperations(new Limits(4, 1));
+        List<ReassignmentOperation> again = scheduler.nextOperations(new Limits(4, 1));
 
         ReassignmentOperation.Add add = (ReassignmentOperation.Add) next.get(0);
         Map<BrokerId, Long> received = add.replicas().replicas().values().stream()
@@ -73,13 +73,13 @@ class RollingMovesTest {
 
     @Test
     void aPartitionGoesThroughItsPhasesWhileOthersHaveNotBegun() {
-        List<PartitionState> partitions = topic("orders", 12, "1GiB", 1, 2, 3);
+        List<PartitionState> partitions = healthyTopic("orders", 12, "1GiB", 1, 2, 3);
         KafkaModel kafka = model(partitions);
-        ModelMove move = new ModelMove(plan(first(partitions, SIDES)), kafka, new Limits(1, 1));
+        ModelReassignment move = new ModelReassignment(plan(initialRequest(partitions, SIDES)), kafka, new Limits(1, 1));
 
         List<List<Phase>> looks = new ArrayList<>();
         for (int look = 0; look < 4; look++) {
-            looks.add(move.look().stream().map(ReassignmentOperation::phase).toList());
+            looks.add(move.poll().stream().map(ReassignmentOperation::phase).toList());
         }
 
         assertThat(looks)
@@ -92,10 +92,10 @@ class RollingMovesTest {
 
     @Test
     void internalTopicsGoLastAndOneByOne() {
-        List<PartitionState> partitions = topic("orders", 5, "1GiB", 1, 2, 3);
-        partitions.addAll(topic("__consumer_offsets", 3, "9GiB", 1, 2, 3));
+        List<PartitionState> partitions = healthyTopic("orders", 5, "1GiB", 1, 2, 3);
+        partitions.addAll(healthyTopic("__consumer_offsets", 3, "9GiB", 1, 2, 3));
 
-        List<ReassignmentOperation> asked = ModelMove.carryOut(plan(first(partitions, SIDES)), model(partitions));
+        List<ReassignmentOperation> asked = ModelReassignment.execute(plan(initialRequest(partitions, SIDES)), model(partitions));
 
         List<Set<PartitionId>> added = asked.stream()
                 .filter(move -> move.phase() == Phase.ADD)
@@ -109,9 +109,9 @@ class RollingMovesTest {
 
     @Test
     void atOneLookFewLeadersOfABrokerChange() {
-        List<PartitionState> partitions = topic("orders", 9, "1GiB", 1, 2, 3);
+        List<PartitionState> partitions = healthyTopic("orders", 9, "1GiB", 1, 2, 3);
 
-        List<ReassignmentOperation> asked = ModelMove.carryOut(plan(first(partitions, SIDES)), model(partitions));
+        List<ReassignmentOperation> asked = ModelReassignment.execute(plan(initialRequest(partitions, SIDES)), model(partitions));
 
         assertThat(asked.stream().filter(move -> move.phase() == Phase.ELECT))
                 .hasSize(9)

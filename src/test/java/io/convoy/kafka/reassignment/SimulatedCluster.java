@@ -22,7 +22,7 @@ public final class SimulatedCluster {
 
     private final KafkaModel kafka;
     private final CopyRates rates;
-    private final Map<PartitionId, List<Copy>> copies = new LinkedHashMap<>();
+    private final Map<PartitionId, List<ReplicaCopy>> copies = new LinkedHashMap<>();
     private final Set<BrokerId> sources = new HashSet<>();
 
     public SimulatedCluster(ReassignmentRequest request, CopyRates rates) {
@@ -31,15 +31,15 @@ public final class SimulatedCluster {
         request.sides().sources().forEach(broker -> sources.add(broker.id()));
     }
 
-    private static final class Copy {
+    private static final class ReplicaCopy {
         private final BrokerId from;
         private final BrokerId to;
-        private double left;
+        private double remainingBytes;
 
-        Copy(BrokerId from, BrokerId to, long bytes) {
+        ReplicaCopy(BrokerId from, BrokerId to, long bytes) {
             this.from = from;
             this.to = to;
-            this.left = bytes;
+            this.remainingBytes = bytes;
         }
     }
 
@@ -47,72 +47,72 @@ public final class SimulatedCluster {
         return kafka;
     }
 
-    public List<PartitionState> moving() {
+    public List<PartitionState> reassigningPartitions() {
         return copies.keySet().stream().map(kafka::partition).toList();
     }
 
     /** Executes the whole plan with the given poll interval, and returns how long it takes. */
-    Duration move(ReassignmentPlan plan, Limits limits, Duration look) {
-        ReassignmentScheduler moves = new ReassignmentScheduler(plan);
-        long looks = 0;
-        while (!moves.isComplete()) {
-            List<PartitionId> changed = new ArrayList<>();
-            moves.nextOperations(limits).forEach(operation -> changed.addAll(begin(operation)));
-            changed.addAll(copy(look));
-            moves.updateStates(changed.stream().distinct().map(kafka::partition).toList());
-            looks++;
+    Duration simulateReassignment(ReassignmentPlan plan, Limits limits, Duration pollInterval) {
+        ReassignmentScheduler scheduler = new ReassignmentScheduler(plan);
+        long polls = 0;
+        while (!scheduler.isComplete()) {
+            List<PartitionId> changedPartitions = new ArrayList<>();
+            scheduler.nextOperations(limits).forEach(operation -> changedPartitions.addAll(beginOperation(operation)));
+            changedPartitions.addAll(copyFor(pollInterval));
+            scheduler.updateStates(changedPartitions.stream().distinct().map(kafka::partition).toList());
+            polls++;
         }
-        return look.multipliedBy(looks);
+        return pollInterval.multipliedBy(polls);
     }
 
-    public Set<PartitionId> begin(ReassignmentOperation operation) {
-        List<PartitionId> fresh = operation.partitions().stream()
+    public Set<PartitionId> beginOperation(ReassignmentOperation operation) {
+        List<PartitionId> newPartitions = operation.partitions().stream()
                 .filter(id -> !copies.containsKey(id))
                 .toList();
-        kafka.begin(operation, fresh);
+        kafka.beginOperation(operation, newPartitions);
         if (operation.phase() != ReassignmentOperation.Phase.ELECT) {
-            fresh.forEach(id -> copies.put(id, copies(kafka.partition(id))));
+            newPartitions.forEach(id -> copies.put(id, createCopies(kafka.partition(id))));
         }
         return operation.partitions();
     }
 
-    private static List<Copy> copies(PartitionState partition) {
+    private static List<ReplicaCopy> createCopies(PartitionState partition) {
         BrokerId leader = partition.replicas().leader().orElseThrow();
         return partition.replicas().adding().stream()
-                .map(to -> new Copy(leader, to, partition.size().bytes()))
+                .map(to -> new ReplicaCopy(leader, to, partition.size().bytes()))
                 .toList();
     }
 
     /** Copies data for the given time, and returns the partitions whose copies have finished. */
-    public List<PartitionId> copy(Duration time) {
-        Map<BrokerId, Integer> sending = new HashMap<>();
-        Map<BrokerId, Integer> receiving = new HashMap<>();
-        List<Copy> running = copies.values().stream()
+    public List<PartitionId> copyFor(Duration duration) {
+        Map<BrokerId, Integer> copiesBySender = new HashMap<>();
+        Map<BrokerId, Integer> copiesByReceiver = new HashMap<>();
+        List<ReplicaCopy> activeCopies = copies.values().stream()
                 .flatMap(List::stream)
-                .filter(copy -> copy.left > 0)
+                .filter(copy -> copy.remainingBytes > 0)
                 .toList();
-        running.forEach(copy -> {
-            sending.merge(copy.from, 1, Integer::sum);
+        activeCopies.forEach(copy -> {
+            copiesBySender.merge(copy.from, 1, Integer::sum);
             // Traffic over the link and traffic inside the destination do not share a throttle.
-            receiving.merge(place(copy), 1, Integer::sum);
+            copiesByReceiver.merge(receiverKey(copy), 1, Integer::sum);
         });
-        for (Copy copy : running) {
+        for (ReplicaCopy copy : activeCopies) {
             long rate = sources.contains(copy.from) ? rates.crossSiteRate() : rates.localRate();
-            int sharers = Math.max(sending.getOrDefault(copy.from, 1), receiving.getOrDefault(place(copy), 1));
-            copy.left -= (double) rate * time.toMillis() / 1000 / sharers;
+            int concurrentCopies = Math.max(copiesBySender.getOrDefault(copy.from, 1), copiesByReceiver.getOrDefault(receiverKey(copy), 1));
+            copy.remainingBytes -= (double) rate * duration.toMillis() / 1000 / concurrentCopies;
         }
-        List<PartitionId> ended = copies.entrySet().stream()
-                .filter(entry -> entry.getValue().stream().allMatch(copy -> copy.left <= 0))
+        List<PartitionId> completedPartitions = copies.entrySet().stream()
+                .filter(entry -> entry.getValue().stream().allMatch(copy -> copy.remainingBytes <= 0))
                 .map(Map.Entry::getKey)
                 .toList();
-        ended.forEach(id -> {
+        completedPartitions.forEach(id -> {
             copies.remove(id);
-            kafka.end(id);
+            kafka.completeReassignment(id);
         });
-        return ended;
+        return completedPartitions;
     }
 
-    private BrokerId place(Copy copy) {
+    private BrokerId receiverKey(ReplicaCopy copy) {
         return sources.contains(copy.from) ? copy.to : new BrokerId(copy.to.value() + 1_000_000);
     }
 }

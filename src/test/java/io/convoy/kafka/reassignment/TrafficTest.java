@@ -55,7 +55,7 @@ class TrafficTest {
     }
 
     private static ReassignmentPlan plan(Traffic traffic) {
-        return Planning.plan(CLUSTER.request(traffic));
+        return ReassignmentFixtures.plan(CLUSTER.request(traffic));
     }
 
     private static Traffic traffic() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.plan.model.Finding.Severity;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +16,9 @@ class CircumstancesFindingsTest {
 
     @Test
     void aServiceThatLetsNoBrokersInBlocksTheSharedClusterWithTheWayOut() {
-        SharedClusterMigration move = PaymentsView.seen(seenAt("redpanda.5a3c", "127.21.1.1"));
+        SharedClusterMigration migration = PaymentsClusterFixture.withView(seenAt("redpanda.5a3c", "127.21.1.1"));
 
-        assertThat(SharedClusterPlanBuilder.build("demo", move).findings())
+        assertThat(SharedClusterPlanBuilder.build("demo", migration).findings())
                 .filteredOn(finding -> finding.severity() == Severity.BLOCKER)
                 .anySatisfy(finding -> {
                     assertThat(finding.message()).contains("Redpanda runs its brokers");
@@ -30,6 +30,6 @@ class CircumstancesFindingsTest {
         return new KafkaView(
                 clusterId,
                 List.of(new LiveBroker(new BrokerId(1), host, 9092, Optional.empty())),
-                List.of(PaymentsView.partition(0, 1)));
+                List.of(PaymentsClusterFixture.partition(0, 1)));
     }
 }

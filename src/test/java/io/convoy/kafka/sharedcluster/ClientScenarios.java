@@ -1,6 +1,6 @@
 package io.convoy.kafka.sharedcluster;
 
-import static io.convoy.kafka.client.KafkaRig.says;
+import static io.convoy.kafka.client.KafkaRig.reportsProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +17,7 @@ import io.convoy.kafka.clients.BrokerMetricsReader;
 import io.convoy.kafka.clients.ClientMetricsQuota;
 import io.convoy.kafka.clients.ClientSurvey;
 import io.convoy.kafka.clients.NameClientsHandler;
-import io.convoy.kafka.clients.ProducerWaits;
+import io.convoy.kafka.clients.BrokerLatencyReadings;
 import io.convoy.kafka.cutover.LeaveClientsHandler;
 import io.convoy.kafka.cutover.ReturnedClientsGuard;
 import io.convoy.kafka.twoclusters.LabSteps;
@@ -47,7 +47,7 @@ final class ClientScenarios implements AutoCloseable {
 
     private final KafkaRig rig;
     private final LabSteps steps;
-    private final BrokerMetricsReader beans = new BrokerMetricsReader();
+    private final BrokerMetricsReader metricsReader = new BrokerMetricsReader();
     private final Admin admin = new LabKafkaClientFactory(OLD_SERVERS).createAdmin(Duration.ofMinutes(1));
 
     ClientScenarios(KafkaRig rig, LabSteps steps) {
@@ -59,8 +59,8 @@ final class ClientScenarios implements AutoCloseable {
         admin.createTopics(List.of(new NewTopic(ACKS_1_TOPIC, Map.of(0, List.of(4, 5, 6)))))
                 .all()
                 .get();
-        OldClients.write(ACKS_1_TOPIC, Map.of("bootstrap.servers", OLD_SERVERS, "acks", "1"));
-        ClientSurvey survey = new ClientSurvey(rig.links(), beans, Clock.systemUTC());
+        OldClients.produceRecord(ACKS_1_TOPIC, Map.of("bootstrap.servers", OLD_SERVERS, "acks", "1"));
+        ClientSurvey survey = new ClientSurvey(rig.connections(), metricsReader, Clock.systemUTC());
 
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(survey.listFindings(rig.cluster(), true))
                 .extracting(finding -> finding.subject() + ": " + finding.message())
@@ -69,7 +69,7 @@ final class ClientScenarios implements AutoCloseable {
                 .anyMatch(line -> line.startsWith("client transactional-id="))
                 .anyMatch(line ->
                         line.matches("client consumer-witness-\\d+: Consumer in group witness, which reads witness.")));
-        assertThat(ClientSurvey.describeClients(rig.links().getTopicAdmin(rig.cluster())))
+        assertThat(ClientSurvey.describeClients(rig.connections().getTopicAdmin(rig.cluster())))
                 .anyMatch(line -> line.matches("consumer group witness, .*consumer-witness-\\d+ at 127.0.0.1"));
     }
 
@@ -78,29 +78,29 @@ final class ClientScenarios implements AutoCloseable {
      *
      * @param moveOtherClients restarts the well-behaved clients with the new bootstrap servers
      */
-    void assertCutoverRemembersClientsWithTheOldList(Runnable moveOthers) {
-        rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
-        LeaveClients step = steps.apply("cutover", LeaveClients.class);
-        LeaveClientsHandler handler = new LeaveClientsHandler(rig.links(), beans);
-        Outcome undecided;
-        try (OldClients clients = OldClients.reading(OLD_SERVERS, KafkaWitness.TOPIC)) {
-            rig.until(handler, step, says("consumer forgotten of group reports at 127.0.0.1, running since before"));
-            moveOthers.run();
+    void assertCutoverRemembersClientsWithTheOldList(Runnable moveOtherClients) {
+        rig.completeStep(new NameClientsHandler(rig.connections()), steps.findStep("name-clients", NameClients.class));
+        LeaveClients step = steps.findStep("cutover", LeaveClients.class);
+        LeaveClientsHandler handler = new LeaveClientsHandler(rig.connections(), metricsReader);
+        Outcome pendingOutcome;
+        try (OldClients clients = OldClients.startConsumer(OLD_SERVERS, KafkaWitness.TOPIC)) {
+            rig.pollUntil(handler, step, reportsProgress("consumer forgotten of group reports at 127.0.0.1, running since before"));
+            moveOtherClients.run();
             clients.rejoin();
-            OldClients.write(OLD_SERVERS, "load-1");
-            rig.goOn(
-                    handler, step, says("forgotten of group reports at 127.0.0.1 has restarted, or has only rejoined"));
+            OldClients.produceRecord(OLD_SERVERS, "load-1");
+            rig.continueUntil(
+                    handler, step, reportsProgress("forgotten of group reports at 127.0.0.1 has restarted, or has only rejoined"));
 
-            undecided = rig.goOn(handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
+            pendingOutcome = rig.continueUntil(handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
         }
 
-        assertThat(listNames(undecided))
+        assertThat(listObjectionNames(pendingOutcome))
                 .as("after the quiet time")
                 .contains("client:unconfigured", "client:forgotten", "client:topic=" + ACKS_1_TOPIC);
-        Outcome end = rig.goOn(handler, step, this::waiveUntilDone);
-        assertThat(end.toString())
+        Outcome finalOutcome = rig.continueUntil(handler, step, this::waiveUntilDone);
+        assertThat(finalOutcome.toString())
                 .contains("No request of a client was seen at the 3 brokers of dc_old", "except for waived");
-        assertThat(ProducerWaits.of(rig.cluster(), rig.links(), beans))
+        assertThat(BrokerLatencyReadings.readLatency(rig.cluster(), rig.connections(), metricsReader))
                 .as("the latency of the witness's producers")
                 .hasValueSatisfying(latency -> assertThat(latency.p99()).isPositive());
     }
@@ -109,36 +109,36 @@ final class ClientScenarios implements AutoCloseable {
      * Asserts that late clients block the retirement until they are waived. One client is counted by its client id, the
      * other by its user, which has a request quota.
      */
-    void assertBrokersStopOnlyAfterLateClientsAreWaived(StepHandler<RetireNodes, ?> retirement) throws Exception {
-        RetireNodes step = steps.apply("retire-dc_old", RetireNodes.class);
+    void assertBrokersStopOnlyAfterLateClientsAreWaived(StepHandler<RetireNodes, ?> retireHandler) throws Exception {
+        RetireNodes step = steps.findStep("retire-dc_old", RetireNodes.class);
         int index =
                 steps.plan().steps().stream().map(PlannedStep::apply).toList().indexOf(step);
-        StepHandler<RetireNodes, ?> guarded = StepDriver.guarded(
-                retirement,
+        StepHandler<RetireNodes, ?> guardedHandler = StepDriver.withGuards(
+                retireHandler,
                 new Position(steps.plan(), index, Direction.FORWARD),
-                new ReturnedClientsGuard(rig.links(), beans));
-        OldClients.write("load-1", Map.of("bootstrap.servers", OLD_SERVERS, "client.id", "nightly-export"));
+                new ReturnedClientsGuard(rig.connections(), metricsReader));
+        OldClients.produceRecord("load-1", Map.of("bootstrap.servers", OLD_SERVERS, "client.id", "nightly-export"));
 
-        Outcome first = rig.until(guarded, step, outcome -> true);
+        Outcome firstOutcome = rig.pollUntil(guardedHandler, step, outcome -> true);
 
-        assertThat(listNames(first)).contains("client:nightly-export").doesNotContain("client:unconfigured");
+        assertThat(listObjectionNames(firstOutcome)).contains("client:nightly-export").doesNotContain("client:unconfigured");
 
         setUserQuota(1_000_000.0);
-        rig.goOn(guarded, step, outcome -> {
-            OldClients.write(OLD_SERVERS, "load-1");
-            return listNames(outcome).contains("client:user=ANONYMOUS");
+        rig.continueUntil(guardedHandler, step, outcome -> {
+            OldClients.produceRecord(OLD_SERVERS, "load-1");
+            return listObjectionNames(outcome).contains("client:user=ANONYMOUS");
         });
         setUserQuota(null);
-        assertThat(rig.look().brokers()).hasSize(6);
+        assertThat(rig.readView().brokers()).hasSize(6);
 
-        rig.goOn(guarded, step, this::waiveUntilDone);
+        rig.continueUntil(guardedHandler, step, this::waiveUntilDone);
     }
 
     void assertQuotaIsRemoved() {
-        rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
+        rig.completeStep(new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
         // The broker that answers may not have received the change yet.
         await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(rig.links().getCluster(rig.cluster()).withAdmin(ClientMetricsQuota::new))
+                .untilAsserted(() -> assertThat(rig.connections().getCluster(rig.cluster()).withAdmin(ClientMetricsQuota::new))
                         .hasToString("request_percentage=none for convoy"));
     }
 
@@ -151,25 +151,25 @@ final class ClientScenarios implements AutoCloseable {
     }
 
     private boolean waiveUntilDone(Outcome outcome) {
-        if (!listNames(outcome).isEmpty()) {
-            rig.driver().overrule(outcome);
+        if (!listObjectionNames(outcome).isEmpty()) {
+            rig.driver().waiveObjections(outcome);
         }
         return outcome instanceof Outcome.Done;
     }
 
     private static boolean awaitsAnswer(Outcome outcome) {
-        return outcome instanceof Outcome.NeedsOperator needs
-                && needs.request().need() == OperatorRequest.Need.CONFIRMATION
-                && !needs.progress().detail().contains("cannot see all clients");
+        return outcome instanceof Outcome.NeedsOperator needsOperator
+                && needsOperator.request().need() == OperatorRequest.Need.CONFIRMATION
+                && !needsOperator.progress().detail().contains("cannot see all clients");
     }
 
-    private static List<String> listNames(Outcome outcome) {
+    private static List<String> listObjectionNames(Outcome outcome) {
         return StepObjections.listIn(outcome).stream().map(StepObjection::name).toList();
     }
 
     @Override
     public void close() {
         admin.close(Duration.ZERO);
-        beans.close();
+        metricsReader.close();
     }
 }

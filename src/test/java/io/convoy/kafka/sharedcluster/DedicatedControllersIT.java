@@ -11,7 +11,7 @@ import io.convoy.kafka.brokers.MoveControllersHandler;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.SomebodyElse;
+import io.convoy.kafka.model.ExternalReassigner;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
@@ -29,7 +29,7 @@ import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.provision.ProvisionerSelector;
-import io.convoy.provision.Retirement;
+import io.convoy.provision.RetireHandlerFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ class DedicatedControllersIT {
 
     @BeforeAll
     static void startTheSourceAndItsClients() {
-        TestLab.rest();
+        TestLab.stopSource();
         discard();
         source = TestLab.lab()
                 .defineKafkaCluster(
@@ -81,8 +81,8 @@ class DedicatedControllersIT {
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 50);
         rig = new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLERS, NEW_CONTROLLERS);
-        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
-        before = rig.replicas();
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.readMigration()), rig.cluster());
+        before = rig.readReplicas();
     }
 
     @AfterAll
@@ -103,34 +103,34 @@ class DedicatedControllersIT {
     @Order(1)
     void newNodesGetNumbersThatNobodyHasAndJoin() {
         assertThat(steps.plan().isBlocked()).as("%s", steps.plan().findings()).isFalse();
-        assertThat(steps.apply("share-votes", MoveControllers.class).voters()).containsExactly(1, 2, 3, 17, 18, 19);
-        rig.complete(new CheckPartitionsHandler(rig.links()), steps.apply("check-partitions", CheckPartitions.class));
+        assertThat(steps.findStep("share-votes", MoveControllers.class).voters()).containsExactly(1, 2, 3, 17, 18, 19);
+        rig.completeStep(new CheckPartitionsHandler(rig.connections()), steps.findStep("check-partitions", CheckPartitions.class));
 
-        steps.provide("provision-controllers-dc_new");
-        steps.provide("provision-dc_new");
-        rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
+        steps.provisionNodes("provision-controllers-dc_new");
+        steps.provisionNodes("provision-dc_new");
+        rig.completeStep(new JoinBrokersHandler(rig.connections()), steps.findStep("join-dc_new", JoinBrokers.class));
 
-        assertThat(rig.look().brokers())
+        assertThat(rig.readView().brokers())
                 .extracting(broker -> broker.id().value())
                 .containsExactly(11, 12, 13, 14, 15, 16);
-        assertThat(rig.look().brokers()).allMatch(broker -> broker.rack().isEmpty());
+        assertThat(rig.readView().brokers()).allMatch(broker -> broker.rack().isEmpty());
     }
 
     @Test
     @Order(2)
     void partitionsAndVotesGoThereAndBack() {
         witness.beginPhase("there");
-        rig.complete(rig.mover(), steps.apply("move-partitions", MovePartitions.class));
-        MoveControllersHandler votes = new MoveControllersHandler(rig.links());
-        rig.complete(votes, steps.apply("share-votes", MoveControllers.class));
-        assertThat(rig.quorum().voterIds()).containsExactly(1, 2, 3, 17, 18, 19);
+        rig.completeStep(rig.newReassignmentHandler(), steps.findStep("move-partitions", MovePartitions.class));
+        MoveControllersHandler votes = new MoveControllersHandler(rig.connections());
+        rig.completeStep(votes, steps.findStep("share-votes", MoveControllers.class));
+        assertThat(rig.readQuorum().voterIds()).containsExactly(1, 2, 3, 17, 18, 19);
 
         witness.beginPhase("back");
-        rig.complete(votes, steps.undo("share-votes", MoveControllers.class));
-        rig.complete(rig.mover(), steps.undo("move-partitions", MovePartitions.class));
+        rig.completeStep(votes, steps.findUndoStep("share-votes", MoveControllers.class));
+        rig.completeStep(rig.newReassignmentHandler(), steps.findUndoStep("move-partitions", MovePartitions.class));
 
-        assertThat(rig.quorum().voterIds()).containsExactly(1, 2, 3);
-        assertThat(rig.replicas()).isEqualTo(before);
+        assertThat(rig.readQuorum().voterIds()).containsExactly(1, 2, 3);
+        assertThat(rig.readReplicas()).isEqualTo(before);
     }
 
     @Test
@@ -140,8 +140,8 @@ class DedicatedControllersIT {
         source.requireNode("dc-old-3").kill();
 
         List<String> evidence =
-                rig.complete(rig.mover(Duration.ofSeconds(5)), steps.apply("move-partitions", MovePartitions.class));
-        rig.complete(new MoveControllersHandler(rig.links()), steps.apply("share-votes", MoveControllers.class));
+                rig.completeStep(rig.newReassignmentHandler(Duration.ofSeconds(5)), steps.findStep("move-partitions", MovePartitions.class));
+        rig.completeStep(new MoveControllersHandler(rig.connections()), steps.findStep("share-votes", MoveControllers.class));
 
         assertThat(evidence)
                 .contains("Brokers [13] are down, and the move ended without them")
@@ -153,15 +153,15 @@ class DedicatedControllersIT {
     @Order(4)
     void aTopicThatSomebodyPutsOnOldBrokersMovesBeforeAnyOfThemIsDeleted() throws Exception {
         witness.cutOver(DESTINATION.bootstrapServers());
-        try (SomebodyElse other = new SomebodyElse(DESTINATION.bootstrapServers(), new PartitionId("load-1", 0), 11)) {
-            other.makeTopic("late", List.of(11, 12));
+        try (ExternalReassigner other = new ExternalReassigner(DESTINATION.bootstrapServers(), new PartitionId("load-1", 0), 11)) {
+            other.createTopic("late", List.of(11, 12));
         }
 
         List<String> evidence = retire("retire-dc_old");
-        rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
 
         assertThat(evidence).containsExactly("3 of 3 nodes are gone: dc-old-1, dc-old-2, dc-old-3");
-        assertThat(rig.replicas()).containsKey(new PartitionId("late", 0));
+        assertThat(rig.readReplicas()).containsKey(new PartitionId("late", 0));
         assertThat(rig.brokersWithReplicas()).containsExactly(14, 15, 16);
     }
 
@@ -170,8 +170,8 @@ class DedicatedControllersIT {
     void oldControllersLoseTheirVotesBeforeTheyAreDeleted() {
         retire("retire-controllers-dc_old");
 
-        assertThat(rig.quorum().voterIds()).containsExactly(17, 18, 19);
-        assertThat(rig.look().brokers())
+        assertThat(rig.readQuorum().voterIds()).containsExactly(17, 18, 19);
+        assertThat(rig.readView().brokers())
                 .extracting(broker -> broker.id().value())
                 .containsExactly(14, 15, 16);
     }
@@ -179,14 +179,14 @@ class DedicatedControllersIT {
     @Test
     @Order(6)
     void noRecordWasLostDoubledOrPutOutOfOrder() {
-        WitnessedRecords.areFlawless(witness);
+        WitnessedRecords.assertFlawless(witness);
     }
 
     private static List<String> retire(String word) {
         BrokerMembership membership =
-                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
-        return rig.complete(
-                Retirement.of(TestLab.provisioner(), membership, run -> List.of()),
-                steps.apply(word, RetireNodes.class));
+                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
+        return rig.completeStep(
+                RetireHandlerFactory.create(TestLab.provisioner(), membership, run -> List.of()),
+                steps.findStep(word, RetireNodes.class));
     }
 }

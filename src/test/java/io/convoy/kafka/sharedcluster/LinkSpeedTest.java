@@ -2,7 +2,7 @@ package io.convoy.kafka.sharedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.reassignment.CopyWorkload;
 import java.time.Duration;
 import java.util.Map;
@@ -40,14 +40,14 @@ class LinkSpeedTest {
     }
 
     private static SharedClusterMigration apart(Duration roundTrip, Map<String, String> file) {
-        SharedClusterMigration move = PaymentsView.whoseFileSays(file);
+        SharedClusterMigration migration = PaymentsClusterFixture.withBrokerSettings(file);
         return new SharedClusterMigration(
-                move.nodes(),
-                move.observed(),
-                move.quorum(),
-                move.zookeeper(),
-                move.sourceConfiguration(),
-                move.traffic(),
+                migration.nodes(),
+                migration.observed(),
+                migration.quorum(),
+                migration.zookeeper(),
+                migration.sourceConfiguration(),
+                migration.traffic(),
                 Set.of(),
                 Optional.empty(),
                 Optional.of(roundTrip));

@@ -30,7 +30,7 @@ import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.provision.Provisioner;
 import io.convoy.provision.ProvisionerSelector;
-import io.convoy.provision.Retirement;
+import io.convoy.provision.RetireHandlerFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +73,8 @@ class LostBrokersIT {
     private static LabSteps steps;
 
     private final KafkaRig rig = rig();
-    private final MovePartitionsHandler mover = rig.mover(Duration.ofSeconds(5));
-    private final LateTopics topics = new LateTopics(ALL);
+    private final MovePartitionsHandler mover = rig.newReassignmentHandler(Duration.ofSeconds(5));
+    private final TopicCreatingProvisioner topics = new TopicCreatingProvisioner(ALL);
 
     private static KafkaLayout layout(String datacenter, String block, int count, int firstId) {
         return new KafkaLayout(
@@ -90,7 +90,7 @@ class LostBrokersIT {
 
     @BeforeAll
     static void startTheSourceAndItsClients() {
-        TestLab.rest();
+        TestLab.stopSource();
         nodes().forEach(LabNode::retire);
         source = TestLab.lab()
                 .defineKafkaCluster(
@@ -102,14 +102,14 @@ class LostBrokersIT {
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 20);
         try (KafkaRig planner = rig()) {
-            steps = new LabSteps(SharedClusterPlanBuilder.build("lab", planner.move()), planner.cluster());
+            steps = new LabSteps(SharedClusterPlanBuilder.build("lab", planner.readMigration()), planner.cluster());
         }
     }
 
     @BeforeEach
     void startTheNewBrokers() {
-        steps.provide("provision-dc_new");
-        rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
+        steps.provisionNodes("provision-dc_new");
+        rig.completeStep(new JoinBrokersHandler(rig.connections()), steps.findStep("join-dc_new", JoinBrokers.class));
     }
 
     @AfterEach
@@ -133,25 +133,25 @@ class LostBrokersIT {
     @Test
     @Order(1)
     void aNewBrokerIsLostWhileItCopiesAndEverythingReturns() {
-        Map<PartitionId, List<BrokerId>> before = rig.replicas();
-        topics.create("on-both-sides", 11, 14, 15);
-        rig.until(mover, CRAWL, outcome -> loadIsCopiedTo(16));
+        Map<PartitionId, List<BrokerId>> before = rig.readReplicas();
+        topics.createTopicOnce("on-both-sides", 11, 14, 15);
+        rig.pollUntil(mover, CRAWL, outcome -> loadIsCopiedTo(16));
         nodes().filter(node -> node.name().equals("dc-new-3")).forEach(LabNode::kill);
 
-        assertThat(rig.goOn(mover, CRAWL, Outcome.Blocked.class::isInstance).toString())
+        assertThat(rig.continueUntil(mover, CRAWL, Outcome.Blocked.class::isInstance).toString())
                 .contains("too few");
         rollBack();
-        rig.complete(retirement(TestLab.provisioner()), steps.undo("provision-dc_new", RetireNodes.class));
-        topics.create("after-the-rollback");
+        rig.completeStep(retirement(TestLab.provisioner()), steps.findUndoStep("provision-dc_new", RetireNodes.class));
+        topics.createTopicOnce("after-the-rollback");
 
-        assertThat(rig.replicas()).containsAllEntriesOf(before);
+        assertThat(rig.readReplicas()).containsAllEntriesOf(before);
         assertThat(rig.brokersWithReplicas()).isEqualTo(OLD);
     }
 
     @Test
     @Order(2)
     void anOldBrokerIsLostHalfWayAndEverythingReturnsToThoseThatLive() {
-        rig.until(mover, steps.apply("move-partitions", MovePartitions.class), outcome -> somePartitionHasArrived());
+        rig.pollUntil(mover, steps.findStep("move-partitions", MovePartitions.class), outcome -> somePartitionHasArrived());
         source.requireNode("dc-old-3").kill();
 
         assertThat(rollBack()).contains("Brokers [13] are down, and the move ended without them");
@@ -161,54 +161,54 @@ class LostBrokersIT {
     @Test
     @Order(3)
     void topicsOfEveryMomentArriveWithAllTheirReplicasAndRecords() {
-        MovePartitions move = steps.apply("move-partitions", MovePartitions.class);
-        RetireNodes retire = steps.apply("retire-dc_old", RetireNodes.class);
-        topics.create("with-a-lost-replica", 11, 12, 13);
-        rig.until(mover, move, outcome -> somePartitionHasArrived());
-        topics.create("in-the-move");
-        rig.complete(mover, move);
+        MovePartitions move = steps.findStep("move-partitions", MovePartitions.class);
+        RetireNodes retire = steps.findStep("retire-dc_old", RetireNodes.class);
+        topics.createTopicOnce("with-a-lost-replica", 11, 12, 13);
+        rig.pollUntil(mover, move, outcome -> somePartitionHasArrived());
+        topics.createTopicOnce("in-the-move");
+        rig.completeStep(mover, move);
         witness.cutOver(DESTINATION.bootstrapServers());
-        topics.create("in-the-cutover");
+        topics.createTopicOnce("in-the-cutover");
 
-        rig.until(retirement(topics), retire, outcome -> outcome.toString()
+        rig.pollUntil(retirement(topics), retire, outcome -> outcome.toString()
                 .matches("Blocked.*only-on-dc-old-1.*Start their brokers.*"));
-        topics.create("on-stopped-brokers", 14, 11, 12);
+        topics.createTopicOnce("on-stopped-brokers", 14, 11, 12);
         source.startNode(source.requireNode("dc-old-1"));
         source.startNode(source.requireNode("dc-old-2"));
-        rig.complete(retirement(topics), retire);
-        rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(retirement(topics), retire);
+        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
 
         assertThat(rig.brokersWithReplicas()).isEqualTo(NEW);
-        assertThat(topics.factors()).containsKeys("only-on-dc-old-2", "after-dc-old-1", "after-dc-old-3");
-        for (Map.Entry<String, Integer> topic : topics.factors().entrySet()) {
-            assertThat(rig.replicas().get(new PartitionId(topic.getKey(), 0)))
+        assertThat(topics.replicationFactors()).containsKeys("only-on-dc-old-2", "after-dc-old-1", "after-dc-old-3");
+        for (Map.Entry<String, Integer> topic : topics.replicationFactors().entrySet()) {
+            assertThat(rig.readReplicas().get(new PartitionId(topic.getKey(), 0)))
                     .as(topic.getKey())
                     .hasSize(topic.getValue());
-            await(topic.getKey()).atMost(Duration.ofMinutes(1)).until(() -> topics.records(topic.getKey()) == 1);
+            await(topic.getKey()).atMost(Duration.ofMinutes(1)).until(() -> topics.countRecords(topic.getKey()) == 1);
         }
-        WitnessedRecords.areFlawless(witness);
+        WitnessedRecords.assertFlawless(witness);
     }
 
     private List<String> rollBack() {
-        rig.turnBack();
-        return rig.complete(mover, steps.undo("move-partitions", MovePartitions.class));
+        rig.startRollback();
+        return rig.completeStep(mover, steps.findUndoStep("move-partitions", MovePartitions.class));
     }
 
     private boolean loadIsCopiedTo(int broker) {
-        return rig.replicas()
+        return rig.readReplicas()
                 .getOrDefault(new PartitionId("load-1", 0), List.of())
                 .contains(new BrokerId(broker));
     }
 
     private boolean somePartitionHasArrived() {
-        return rig.replicas().values().stream()
+        return rig.readReplicas().values().stream()
                 .anyMatch(brokers -> brokers.stream().map(BrokerId::value).allMatch(NEW::contains));
     }
 
     private StatelessHandler<RetireNodes> retirement(Provisioner provisioner) {
-        return Retirement.of(
+        return RetireHandlerFactory.create(
                 provisioner,
-                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(() -> provisioner)),
+                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(() -> provisioner)),
                 run -> List.of());
     }
 }

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 record OffsetScenarios(KafkaRig rig, LabSteps steps) {
 
     void measureBefore() {
-        rig.complete(new MeasureOffsetsHandler(rig.links()), steps.apply("measure-before", MeasureOffsets.class));
+        rig.completeStep(new MeasureOffsetsHandler(rig.connections()), steps.findStep("measure-before", MeasureOffsets.class));
     }
 
     void assertEvidenceShowsOffsetsAndDeletedRecords() throws Exception {
@@ -31,21 +31,21 @@ record OffsetScenarios(KafkaRig rig, LabSteps steps) {
                     .get();
         }
 
-        List<String> evidence = rig.complete(
-                new MeasureOffsetsHandler(rig.links()), steps.apply("measure-after", MeasureOffsets.class));
+        List<String> evidence = rig.completeStep(
+                new MeasureOffsetsHandler(rig.connections()), steps.findStep("measure-after", MeasureOffsets.class));
 
         assertThat(evidence)
                 .anyMatch(line -> line.contains("start offset advanced") && line.endsWith(": load-2"))
                 .noneMatch(line -> line.contains("an end offset went back"));
         Measurement topics = findMeasurement("Topics of the cluster");
         assertThat(findRow(topics, "load-2").get(6)).contains("start advanced by 5 in partition 0");
-        List<String> witness = findRow(topics, KafkaWitness.TOPIC);
-        assertThat(endOf(witness.get(3))).isGreaterThan(endOf(witness.get(2)));
-        assertThat(witness.get(5)).endsWith(" of 9");
+        List<String> witnessRow = findRow(topics, KafkaWitness.TOPIC);
+        assertThat(parseEndOffset(witnessRow.get(3))).isGreaterThan(parseEndOffset(witnessRow.get(2)));
+        assertThat(witnessRow.get(5)).endsWith(" of 9");
         assertThat(topics.unobserved()).anyMatch(line -> line.endsWith(" to " + ClientScenarios.ACKS_1_TOPIC + "."));
         assertThat(Long.parseLong(findRow(findMeasurement("Consumer groups of the cluster"), KafkaWitness.GROUP)
                         .get(3)))
-                .isGreaterThan(endOf(witness.get(2)));
+                .isGreaterThan(parseEndOffset(witnessRow.get(2)));
     }
 
     private Measurement findMeasurement(String title) {
@@ -62,7 +62,7 @@ record OffsetScenarios(KafkaRig rig, LabSteps steps) {
                 .orElseThrow();
     }
 
-    private static long endOf(String range) {
+    private static long parseEndOffset(String range) {
         return Long.parseLong(range.substring(range.lastIndexOf(' ') + 1));
     }
 }

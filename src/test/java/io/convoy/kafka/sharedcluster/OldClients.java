@@ -19,25 +19,25 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class OldClients implements AutoCloseable {
 
     private final String bootstrapServers;
-    private final Thread reader;
-    private final CountDownLatch atWork = new CountDownLatch(1);
+    private final Thread consumerThread;
+    private final CountDownLatch assignmentSignal = new CountDownLatch(1);
     private final AtomicBoolean mustRejoin = new AtomicBoolean();
     private volatile boolean isReading = true;
 
     private OldClients(String bootstrapServers, String topic) {
         this.bootstrapServers = bootstrapServers;
-        this.reader = new Thread(() -> read(topic), "forgotten");
+        this.consumerThread = new Thread(() -> consumeUntilStopped(topic), "forgotten");
     }
 
     /** Starts a consumer in the group {@code reports}, and returns once it has been assigned a partition. */
-    static OldClients reading(String bootstrapServers, String topic) {
+    static OldClients startConsumer(String bootstrapServers, String topic) {
         OldClients clients = new OldClients(bootstrapServers, topic);
-        clients.reader.start();
-        clients.awaitWork();
+        clients.consumerThread.start();
+        clients.awaitAssignment();
         return clients;
     }
 
-    private void read(String topic) {
+    private void consumeUntilStopped(String topic) {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", bootstrapServers, "client.id", "forgotten", "group.id", "reports");
         try (Consumer<byte[], byte[]> consumer =
@@ -50,15 +50,15 @@ public final class OldClients implements AutoCloseable {
                 }
                 consumer.poll(Duration.ofMillis(100));
                 if (!consumer.assignment().isEmpty()) {
-                    atWork.countDown();
+                    assignmentSignal.countDown();
                 }
             }
         }
     }
 
-    private void awaitWork() {
+    private void awaitAssignment() {
         try {
-            if (!atWork.await(1, TimeUnit.MINUTES)) {
+            if (!assignmentSignal.await(1, TimeUnit.MINUTES)) {
                 throw new IllegalStateException("The consumer got no partition");
             }
         } catch (InterruptedException e) {
@@ -74,18 +74,18 @@ public final class OldClients implements AutoCloseable {
     void stopReading() {
         isReading = false;
         try {
-            reader.join();
+            consumerThread.join();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
     /** Starts a producer, writes one record and closes the producer. */
-    public static void write(String bootstrapServers, String topic) {
-        write(topic, Map.of("bootstrap.servers", bootstrapServers, "client.id", "unconfigured"));
+    public static void produceRecord(String bootstrapServers, String topic) {
+        produceRecord(topic, Map.of("bootstrap.servers", bootstrapServers, "client.id", "unconfigured"));
     }
 
-    static void write(String topic, Map<String, Object> settings) {
+    static void produceRecord(String topic, Map<String, Object> settings) {
         try (Producer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(topic, new byte[8])).get();

@@ -1,6 +1,6 @@
 package io.convoy.kafka.sharedcluster;
 
-import static io.convoy.kafka.client.KafkaRig.says;
+import static io.convoy.kafka.client.KafkaRig.reportsProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,9 +20,9 @@ import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.SomebodyElse;
+import io.convoy.kafka.model.ExternalReassigner;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
-import io.convoy.kafka.partitions.WaitingProducers;
+import io.convoy.kafka.partitions.FixedProducerLatency;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
@@ -39,7 +39,7 @@ import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.provision.ProvisionerSelector;
-import io.convoy.provision.Retirement;
+import io.convoy.provision.RetireHandlerFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,8 +71,8 @@ class SharedClusterMoveIT {
 
     @BeforeAll
     static void startTheSourceAndItsClients() {
-        TestLab.rest();
-        TestKafka.discard();
+        TestLab.stopSource();
+        TestKafka.deleteNodes();
         TestKafka.source();
         TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 2, 3, ByteSize.parse("12MiB")));
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
@@ -80,9 +80,9 @@ class SharedClusterMoveIT {
         witness = KafkaWitness.start(SOURCE.bootstrapServers(), 100);
         transactions = TransactionWitness.start(SOURCE.bootstrapServers(), Duration.ofMillis(50));
         rig = new KafkaRig(SOURCE, DESTINATION).withCanary("load-1");
-        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.move()), rig.cluster());
+        steps = new LabSteps(SharedClusterPlanBuilder.build("lab", rig.readMigration()), rig.cluster());
         clients = new ClientScenarios(rig, steps);
-        before = rig.replicas();
+        before = rig.readReplicas();
     }
 
     @AfterAll
@@ -91,27 +91,27 @@ class SharedClusterMoveIT {
         transactions.close();
         clients.close();
         rig.close();
-        TestKafka.discard();
+        TestKafka.deleteNodes();
     }
 
     @Test
     @Order(1)
     void thePlanHasNothingAgainstIt() {
         assertThat(steps.plan().isBlocked()).as("%s", steps.plan().findings()).isFalse();
-        assertThat(steps.apply("move-partitions", MovePartitions.class).crossesOnce())
+        assertThat(steps.findStep("move-partitions", MovePartitions.class).crossesOnce())
                 .isTrue();
     }
 
     @Test
     @Order(2)
     void newBrokersJoin() {
-        rig.complete(new CheckPartitionsHandler(rig.links()), steps.apply("check-partitions", CheckPartitions.class));
-        steps.provide("provision-dc_new");
+        rig.completeStep(new CheckPartitionsHandler(rig.connections()), steps.findStep("check-partitions", CheckPartitions.class));
+        steps.provisionNodes("provision-dc_new");
 
-        rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
+        rig.completeStep(new JoinBrokersHandler(rig.connections()), steps.findStep("join-dc_new", JoinBrokers.class));
         new OffsetScenarios(rig, steps).measureBefore();
 
-        assertThat(rig.look().brokers()).hasSize(6).allSatisfy(broker -> assertThat(broker.rack())
+        assertThat(rig.readView().brokers()).hasSize(6).allSatisfy(broker -> assertThat(broker.rack())
                 .isPresent());
         assertThat(changes("provision-dc_new")).isEmpty();
         assertThat(changes("check-partitions")).extracting(Difference::found).containsExactly("new", "new", "new");
@@ -120,32 +120,32 @@ class SharedClusterMoveIT {
     @Test
     @Order(3)
     void nothingIsBegunWhileSomebodyElseReassignsAPartitionAndItIsLeftAlone() throws Exception {
-        MovePartitions step = steps.apply("move-partitions", MovePartitions.class);
+        MovePartitions step = steps.findStep("move-partitions", MovePartitions.class);
         witness.beginPhase("moving");
-        rig.until(mover(), step, outcome -> isLedThere(CONTESTED));
+        rig.pollUntil(mover(), step, outcome -> isLedThere(CONTESTED));
         int receiver = step.destination().stream()
                 .filter(id -> !contested().contains(new BrokerId(id)))
                 .findFirst()
                 .orElseThrow();
 
-        try (SomebodyElse other = new SomebodyElse(SOURCE.bootstrapServers(), CONTESTED, receiver)) {
-            other.reassign(List.of(1, 2, receiver));
-            Outcome outcome = rig.until(mover(), step, Outcome.Blocked.class::isInstance);
-            rig.until(mover(), step, told -> reassigned().equals(List.of(CONTESTED)));
-            Map<PartitionId, List<BrokerId>> then = rig.replicas();
-            rig.until(mover(), step, Outcome.Blocked.class::isInstance);
+        try (ExternalReassigner other = new ExternalReassigner(SOURCE.bootstrapServers(), CONTESTED, receiver)) {
+            other.startReassignment(List.of(1, 2, receiver));
+            Outcome outcome = rig.pollUntil(mover(), step, Outcome.Blocked.class::isInstance);
+            rig.pollUntil(mover(), step, told -> reassigned().equals(List.of(CONTESTED)));
+            Map<PartitionId, List<BrokerId>> then = rig.readReplicas();
+            rig.pollUntil(mover(), step, Outcome.Blocked.class::isInstance);
 
             assertThat(((Outcome.Blocked) outcome).reason())
                     .contains("with a reassignment that Convoy did not start: " + CONTESTED)
                     .contains("Cruise Control");
-            assertThat(rig.replicas()).isEqualTo(then);
+            assertThat(rig.readReplicas()).isEqualTo(then);
             assertThat(reassigned()).containsExactly(CONTESTED);
             assertThat(changes("move-partitions")).isEmpty();
             assertThat(changes("join-dc_new"))
                     .as("had it begun earlier")
                     .extracting(Difference::found)
                     .containsOnly("getting or losing replicas");
-            other.complete();
+            other.finishReassignment();
         }
 
         assertThat(contested()).extracting(BrokerId::value).containsExactly(1, 2, receiver);
@@ -154,13 +154,13 @@ class SharedClusterMoveIT {
     @Test
     @Order(4)
     void partitionsMoveAndAConvoyThatDiesOnTheWayIsFollowedByAnother() {
-        MovePartitions step = steps.apply("move-partitions", MovePartitions.class);
-        rig.until(mover(), step, outcome -> arrived() > 0 || outcome instanceof Outcome.Done);
+        MovePartitions step = steps.findStep("move-partitions", MovePartitions.class);
+        rig.pollUntil(mover(), step, outcome -> arrived() > 0 || outcome instanceof Outcome.Done);
         assertThat(arrived())
                 .as("partitions that have arrived when the first Convoy dies")
                 .isLessThan(before.size());
 
-        List<String> evidence = rig.complete(mover(), step);
+        List<String> evidence = rig.completeStep(mover(), step);
 
         System.out.println(evidence);
         assertThat(evidence)
@@ -174,45 +174,45 @@ class SharedClusterMoveIT {
     void aRollbackBringsEveryPartitionBackToTheVeryBrokersWhereItWas() {
         witness.beginPhase("rolling back");
 
-        rig.complete(mover(), steps.undo("move-partitions", MovePartitions.class));
+        rig.completeStep(mover(), steps.findUndoStep("move-partitions", MovePartitions.class));
 
-        assertThat(rig.replicas()).isEqualTo(before);
+        assertThat(rig.readReplicas()).isEqualTo(before);
     }
 
     @Test
     @Order(6)
     void partitionsMoveForGoodAndVotesAreShared() {
         witness.beginPhase("moving again");
-        MovePartitions step = steps.apply("move-partitions", MovePartitions.class);
-        rig.until(
-                rig.mover(new WaitingProducers(Duration.ofSeconds(1))), step, says("copies 1 instead of 3 partitions"));
+        MovePartitions step = steps.findStep("move-partitions", MovePartitions.class);
+        rig.pollUntil(
+                rig.newReassignmentHandler(new FixedProducerLatency(Duration.ofSeconds(1))), step, reportsProgress("copies 1 instead of 3 partitions"));
 
         // Another Convoy takes over, and knows of it.
-        Outcome end = rig.goOn(rig.mover(new WaitingProducers(Duration.ZERO)), step, Outcome.Done.class::isInstance);
+        Outcome end = rig.continueUntil(rig.newReassignmentHandler(new FixedProducerLatency(Duration.ZERO)), step, Outcome.Done.class::isInstance);
 
         assertThat(((Outcome.Done) end).evidence())
                 .contains(
                         "The canary waited 1000 ms at most for an acknowledgement, while each broker copied 3 down to 1"
                                 + " partitions at a time");
-        MoveControllers votes = steps.apply("share-votes", MoveControllers.class);
+        MoveControllers votes = steps.findStep("share-votes", MoveControllers.class);
 
-        rig.complete(new MoveControllersHandler(rig.links()), votes);
+        rig.completeStep(new MoveControllersHandler(rig.connections()), votes);
 
-        assertThat(rig.quorum().voterIds()).isEqualTo(votes.voters());
+        assertThat(rig.readQuorum().voterIds()).isEqualTo(votes.voters());
         assertThat(changes("name-clients")).isEmpty();
     }
 
     @Test
     @Order(7)
     void aTopicThatSomebodyMakesOnTheOldBrokersIsTold() throws Exception {
-        try (SomebodyElse other = new SomebodyElse(SOURCE.bootstrapServers(), CONTESTED, 1)) {
-            other.makeTopic("sudden", List.of(1, 4, 5));
+        try (ExternalReassigner other = new ExternalReassigner(SOURCE.bootstrapServers(), CONTESTED, 1)) {
+            other.createTopic("sudden", List.of(1, 4, 5));
             // Another broker than the one that made it may be asked.
             await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(changes("name-clients"))
                     .extracting(Difference::toString)
                     .containsExactly(
                             "topic sudden is on brokers [1], expected on none of them, as they are" + " to go"));
-            other.dropTopic("sudden");
+            other.deleteTopic("sudden");
         }
         await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(changes("name-clients")).isEmpty());
@@ -245,15 +245,15 @@ class SharedClusterMoveIT {
     void theOldBrokersLeaveWhenLateClientsAreWaivedAndNothingOfThemIsLeft() throws Exception {
         witness.beginPhase("retirement");
         BrokerMembership membership =
-                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
+                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
         clients.assertBrokersStopOnlyAfterLateClientsAreWaived(
-                Retirement.of(TestLab.provisioner(), membership, run -> changes("retire-dc_old")));
+                RetireHandlerFactory.create(TestLab.provisioner(), membership, run -> changes("retire-dc_old")));
 
-        rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
         clients.assertQuotaIsRemoved();
 
-        KafkaView view = rig.look();
-        assertThat(rig.quorum().voterIds()).containsExactly(4, 5, 6);
+        KafkaView view = rig.readView();
+        assertThat(rig.readQuorum().voterIds()).containsExactly(4, 5, 6);
         assertThat(view.brokers()).extracting(broker -> broker.id().value()).containsExactly(4, 5, 6);
         assertThat(rig.brokersWithReplicas()).containsExactly(4, 5, 6);
         assertThat(view.partitions())
@@ -263,7 +263,7 @@ class SharedClusterMoveIT {
     @Test
     @Order(12)
     void noRecordWasLostDoubledOrPutOutOfOrder() {
-        WitnessedRecords.areFlawless(witness);
+        WitnessedRecords.assertFlawless(witness);
     }
 
     @Test
@@ -281,34 +281,34 @@ class SharedClusterMoveIT {
     private static List<Difference> changes(String word) {
         List<String> ids =
                 steps.plan().steps().stream().map(step -> step.id().word()).toList();
-        Position at = new Position(steps.plan(), ids.indexOf(word), Direction.FORWARD);
-        return new KafkaChangeProbe(rig.links()).findDrift(rig.cluster(), at);
+        Position position = new Position(steps.plan(), ids.indexOf(word), Direction.FORWARD);
+        return new KafkaChangeProbe(rig.connections()).findDrift(rig.cluster(), position);
     }
 
     private static MovePartitionsHandler mover() {
-        return rig.mover();
+        return rig.newReassignmentHandler();
     }
 
     private static boolean isLedThere(PartitionId partition) {
-        return rig.look().partitions().stream()
+        return rig.readView().partitions().stream()
                 .filter(seen -> seen.id().equals(partition))
                 .anyMatch(seen -> seen.replicas().leader().stream().anyMatch(leader -> leader.value() > 3));
     }
 
     private static List<PartitionId> reassigned() {
-        return rig.look().partitions().stream()
+        return rig.readView().partitions().stream()
                 .filter(seen -> seen.replicas().isBeingReassigned())
                 .map(PartitionState::id)
                 .toList();
     }
 
     private static long arrived() {
-        return rig.look().partitions().stream()
+        return rig.readView().partitions().stream()
                 .filter(partition -> partition.replicas().assigned().stream().allMatch(broker -> broker.value() > 3))
                 .count();
     }
 
     private static List<BrokerId> contested() {
-        return Objects.requireNonNull(rig.replicas().get(CONTESTED));
+        return Objects.requireNonNull(rig.readReplicas().get(CONTESTED));
     }
 }

@@ -6,7 +6,7 @@ import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
@@ -86,12 +86,12 @@ class SharedClusterPlanTest {
     @Test
     void aClusterThatCannotBeMovedThisWayIsBlockedWithARemedy() {
         assertBlocked(
-                SharedClusterMigration.fromInventory(PaymentsView.cluster(), Optional.empty()),
+                SharedClusterMigration.fromInventory(PaymentsClusterFixture.cluster(), Optional.empty()),
                 "Convoy could not observe");
-        assertBlocked(PaymentsView.inZooKeeper(), "ZooKeeper");
+        assertBlocked(PaymentsClusterFixture.inZooKeeper(), "ZooKeeper");
         assertBlocked(
-                PaymentsView.seen(PaymentsView.with(
-                        PaymentsView.brokers().subList(0, 2), List.of(PaymentsView.partition(0, 1, 2, 3)))),
+                PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(
+                        PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))),
                 "neither source nor destination");
     }
 
@@ -99,7 +99,7 @@ class SharedClusterPlanTest {
     void aSketchSaysThatItIsOneWhyAndNamesNoBrokersThatNobodyHasSeen() {
         ChangePlan sketch = SharedClusterPlanBuilder.build(
                 "demo-kafka",
-                SharedClusterMigration.fromInventory(PaymentsView.cluster(), Optional.of("Kafka gave no answer")));
+                SharedClusterMigration.fromInventory(PaymentsClusterFixture.cluster(), Optional.of("Kafka gave no answer")));
 
         assertThat(PlanMarkdown.render(sketch))
                 .contains(
@@ -112,10 +112,10 @@ class SharedClusterPlanTest {
     @Test
     void aThrottleThatClientsOutrunIsBlockedAndOneThatTheyDoNotIsNot() {
         PartitionId busy = new PartitionId("payments", 1);
-        long rate = PaymentsView.healthy().throttle().orElseThrow();
+        long rate = PaymentsClusterFixture.healthy().throttle().orElseThrow();
 
-        assertBlocked(PaymentsView.writtenTo(new Traffic(Map.of(busy, rate))), "never end: payments-1");
-        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.writtenTo(new Traffic(Map.of(busy, rate - 1))))
+        assertBlocked(PaymentsClusterFixture.withTraffic(new Traffic(Map.of(busy, rate))), "never end: payments-1");
+        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withTraffic(new Traffic(Map.of(busy, rate - 1))))
                         .isBlocked())
                 .isFalse();
     }
@@ -123,9 +123,9 @@ class SharedClusterPlanTest {
     @Test
     void aCanaryNeedsATopicAndThePlanSaysWhatIsWrittenThere() {
         assertBlocked(
-                PaymentsView.withCanary("nowhere"), "Topic nowhere, named in target.canaryTopic, does not exist.");
+                PaymentsClusterFixture.withCanary("nowhere"), "Topic nowhere, named in target.canaryTopic, does not exist.");
 
-        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.withCanary("payments"))
+        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withCanary("payments"))
                         .findings())
                 .filteredOn(finding -> finding.subject().equals("canary"))
                 .singleElement()
@@ -137,14 +137,14 @@ class SharedClusterPlanTest {
 
     @Test
     void whatProducersHaveToExpectDependsOnTheSettingsOfTheOldBrokers() {
-        assertThat(aboutProducers(PaymentsView.healthy())).singleElement().satisfies(finding -> {
+        assertThat(aboutProducers(PaymentsClusterFixture.healthy())).singleElement().satisfies(finding -> {
             assertThat(finding.message()).contains("replica.fetch.backoff.ms=1000", "seconds at most");
             assertThat(finding.remedy()).contains("replica.fetch.backoff.ms=50");
         });
-        assertThat(aboutProducers(PaymentsView.whoseFileSays(
+        assertThat(aboutProducers(PaymentsClusterFixture.withBrokerSettings(
                         Map.of("replica.fetch.backoff.ms", "50", "replica.fetch.wait.max.ms", "100"))))
                 .isEmpty();
-        assertThat(aboutProducers(PaymentsView.whoseFileSays(Map.of("replica.fetch.backoff.ms", "50"))))
+        assertThat(aboutProducers(PaymentsClusterFixture.withBrokerSettings(Map.of("replica.fetch.backoff.ms", "50"))))
                 .hasSize(1);
     }
 
@@ -157,20 +157,20 @@ class SharedClusterPlanTest {
     }
 
     private static List<Finding> aboutLeaders(Map<String, String> settings) {
-        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.whoseFileSays(settings)).findings().stream()
+        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withBrokerSettings(settings)).findings().stream()
                 .filter(finding -> finding.subject().equals("leaders"))
                 .toList();
     }
 
-    private static List<Finding> aboutProducers(SharedClusterMigration move) {
-        return SharedClusterPlanBuilder.build("demo-kafka", move).findings().stream()
+    private static List<Finding> aboutProducers(SharedClusterMigration migration) {
+        return SharedClusterPlanBuilder.build("demo-kafka", migration).findings().stream()
                 .filter(finding -> finding.subject().equals("producers"))
                 .toList();
     }
 
     @Test
     void aStaticQuorumIsUpgradedBeforeNewControllersCome() {
-        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.withStaticQuorum());
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withStaticQuorum());
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
@@ -180,7 +180,7 @@ class SharedClusterPlanTest {
 
     @Test
     void controllersThatAreNoBrokersAreReplacedByNodesOfTheirOwn() {
-        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.withControllersApart());
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withDedicatedControllers());
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
@@ -208,13 +208,13 @@ class SharedClusterPlanTest {
 
     @Test
     void aClusterWithoutRacksIsMovedToBrokersWithoutRacks() {
-        List<LiveBroker> rackless = PaymentsView.brokers().stream()
+        List<LiveBroker> rackless = PaymentsClusterFixture.brokers().stream()
                 .map(broker -> new LiveBroker(broker.id(), broker.host(), broker.port(), Optional.empty()))
                 .toList();
 
         ChangePlan plan = SharedClusterPlanBuilder.build(
                 "demo-kafka",
-                PaymentsView.seen(PaymentsView.with(rackless, List.of(PaymentsView.partition(0, 1, 2, 3)))));
+                PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(rackless, List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))));
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps()).extracting(PlannedStep::apply).anySatisfy(step -> assertThat(step)
@@ -224,18 +224,18 @@ class SharedClusterPlanTest {
 
     @Test
     void racksOnSomeBrokersOnlyAndBrokersThatAreDownAreFoundWhilePlanning() {
-        List<LiveBroker> mixed = new ArrayList<>(PaymentsView.brokers().subList(0, 2));
+        List<LiveBroker> mixed = new ArrayList<>(PaymentsClusterFixture.brokers().subList(0, 2));
         mixed.add(new LiveBroker(new BrokerId(3), "127.21.1.3", 9092, Optional.empty()));
-        PartitionState partition = PaymentsView.partition(0, 1, 2, 3);
+        PartitionState partition = PaymentsClusterFixture.partition(0, 1, 2, 3);
 
-        assertBlocked(PaymentsView.seen(PaymentsView.with(mixed, List.of(partition))), "others have none: 3");
+        assertBlocked(PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(mixed, List.of(partition))), "others have none: 3");
         assertBlocked(
-                PaymentsView.seen(PaymentsView.with(mixed.subList(0, 2), List.of(partition))),
+                PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(mixed.subList(0, 2), List.of(partition))),
                 "Brokers of dc_old that are down: dc-old-3");
     }
 
-    private static void assertBlocked(SharedClusterMigration move, String because) {
-        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", move);
+    private static void assertBlocked(SharedClusterMigration migration, String because) {
+        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", migration);
 
         assertThat(plan.findings())
                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -246,6 +246,6 @@ class SharedClusterPlanTest {
     }
 
     private static ChangePlan planned() {
-        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsView.healthy());
+        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.healthy());
     }
 }

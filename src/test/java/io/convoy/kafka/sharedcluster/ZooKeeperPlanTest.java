@@ -17,7 +17,7 @@ import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.MigrationBlocker;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.ZooKeeperServerState;
 import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.kafka.model.Traffic;
@@ -125,14 +125,14 @@ public class ZooKeeperPlanTest {
     }
 
     private static @Nullable String session(Map<String, String> oldFile) {
-        SharedClusterMigration move = move(ServerMode.LEADER);
+        SharedClusterMigration migration = move(ServerMode.LEADER);
         return JoiningBrokerSettings.provisionBrokers(new SharedClusterMigration(
-                        move.nodes(),
-                        move.observed(),
-                        move.quorum(),
-                        move.zookeeper(),
+                        migration.nodes(),
+                        migration.observed(),
+                        migration.quorum(),
+                        migration.zookeeper(),
                         new BrokerConfiguration(oldFile, Set.of()),
-                        move.traffic()))
+                        migration.traffic()))
                 .settings()
                 .get("zookeeper.session.timeout.ms");
     }
@@ -155,25 +155,25 @@ public class ZooKeeperPlanTest {
 
     @Test
     void whatZooKeeperProtectsIsFoundBeforeAnythingIsGivenUp() {
-        SharedClusterMigration move = move(ServerMode.LEADER);
-        ZooKeeperMigration servers = move.zookeeper().orElseThrow();
+        SharedClusterMigration migration = move(ServerMode.LEADER);
+        ZooKeeperMigration zooKeeper = migration.zookeeper().orElseThrow();
         ZooKeeperMigration guarded = new ZooKeeperMigration(
-                servers.cluster(),
-                servers.source(),
-                servers.targets(),
-                servers.ensemble(),
-                servers.promotion(),
+                zooKeeper.cluster(),
+                zooKeeper.source(),
+                zooKeeper.targets(),
+                zooKeeper.ensemble(),
+                zooKeeper.promotion(),
                 List.of("/views"),
                 Map.of());
 
-        assertThat(ZooKeeperSecurityFindings.of(move.sourceConfiguration(), servers)).isEmpty();
-        assertThat(ZooKeeperSecurityFindings.of(move.sourceConfiguration(), guarded))
+        assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), zooKeeper)).isEmpty();
+        assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), guarded))
                 .singleElement()
                 .matches(finding -> finding.message().contains("/views") && finding.severity() == Severity.BLOCKER);
         assertThat(ZooKeeperSecurityFindings.of(
                         new BrokerConfiguration(
                                 Map.of("zookeeper.set.acl", "true", "zookeeper.ssl.client.enable", "true"), Set.of()),
-                        servers))
+                        zooKeeper))
                 .hasSize(2);
     }
 
@@ -255,9 +255,9 @@ public class ZooKeeperPlanTest {
     }
 
     private static List<String> blockers(EnsembleView seen, Map<String, String> chosen, String target) {
-        SharedClusterMigration move = move(ServerMode.LEADER);
-        ZooKeeperMigration usual = move.zookeeper().orElseThrow();
-        ZooKeeperMigration servers = new ZooKeeperMigration(
+        SharedClusterMigration migration = move(ServerMode.LEADER);
+        ZooKeeperMigration usual = migration.zookeeper().orElseThrow();
+        ZooKeeperMigration zooKeeper = new ZooKeeperMigration(
                 usual.cluster(),
                 usual.source(),
                 List.of(Endpoint.parse(target)),
@@ -265,7 +265,7 @@ public class ZooKeeperPlanTest {
                 usual.promotion(),
                 List.of(),
                 chosen);
-        return EnsembleFindings.of(move, servers).stream()
+        return EnsembleFindings.of(migration, zooKeeper).stream()
                 .filter(finding -> finding.severity() == Severity.BLOCKER)
                 .map(Finding::message)
                 .toList();
@@ -280,21 +280,21 @@ public class ZooKeeperPlanTest {
 
     /** The same in an ensemble that nobody shares. */
     public static SharedClusterMigration alone(PromotionAssessment promotion) {
-        SharedClusterMigration move = move(ServerMode.LEADER);
-        ZooKeeperMigration servers = move.zookeeper().orElseThrow();
-        KafkaMetadata source = servers.source();
+        SharedClusterMigration migration = move(ServerMode.LEADER);
+        ZooKeeperMigration zooKeeper = migration.zookeeper().orElseThrow();
+        KafkaMetadata source = zooKeeper.source();
         return new SharedClusterMigration(
-                move.nodes(),
-                move.observed(),
-                move.quorum(),
+                migration.nodes(),
+                migration.observed(),
+                migration.quorum(),
                 Optional.of(new ZooKeeperMigration(
-                        servers.cluster(),
+                        zooKeeper.cluster(),
                         new KafkaMetadata(source.mode(), source.servers(), source.chroot(), List.of()),
-                        servers.targets(),
-                        servers.ensemble(),
+                        zooKeeper.targets(),
+                        zooKeeper.ensemble(),
                         promotion)),
-                move.sourceConfiguration(),
-                move.traffic());
+                migration.sourceConfiguration(),
+                migration.traffic());
     }
 
     private static ChangePlan planned() {
@@ -308,7 +308,7 @@ public class ZooKeeperPlanTest {
                 EnsembleConfig.parse(ONE_VOTER), List.of(new ZooKeeperServerState(server, condition, Optional.of("3.8.4"))));
         return new SharedClusterMigration(
                 MigrationNodes.of(clicks),
-                Optional.of(new KafkaView("cluster", brokers(), List.of(PaymentsView.partition(0, 1, 2, 3)))),
+                Optional.of(new KafkaView("cluster", brokers(), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))),
                 Optional.empty(),
                 Optional.of(new ZooKeeperMigration(
                         clicks.name(),

@@ -63,7 +63,7 @@ class FullLogDirectoryIT {
 
     @BeforeEach
     void startBothSides() throws Exception {
-        TestLab.rest();
+        TestLab.stopSource();
         run(
                 "mount",
                 "-t",
@@ -93,8 +93,8 @@ class FullLogDirectoryIT {
     void theCopyIsCancelledBeforeTheBrokerDiesAndGoesOnWhenThereIsRoom() throws Exception {
         Path ballast = DISK.resolve("ballast");
         try (KafkaRig rig = new KafkaRig(OLD, NEW)) {
-            MovePartitionsHandler mover = rig.mover();
-            rig.until(mover, THERE, outcome -> !replicas(rig).adding().isEmpty());
+            MovePartitionsHandler mover = rig.newReassignmentHandler();
+            rig.pollUntil(mover, THERE, outcome -> !replicas(rig).adding().isEmpty());
 
             run(
                     "fallocate",
@@ -102,7 +102,7 @@ class FullLogDirectoryIT {
                     String.valueOf(Files.getFileStore(DISK).getUsableSpace() - (30L << 20)),
                     ballast.toString());
 
-            assertThat(rig.goOn(mover, THERE, outcome -> !(outcome instanceof Outcome.Waiting))
+            assertThat(rig.continueUntil(mover, THERE, outcome -> !(outcome instanceof Outcome.Waiting))
                             .toString())
                     .contains("Almost no space is left", "broker 101");
             await().atMost(Duration.ofMinutes(1))
@@ -111,13 +111,13 @@ class FullLogDirectoryIT {
 
             Files.delete(ballast);
 
-            rig.goOn(mover, THERE, Outcome.Done.class::isInstance);
+            rig.continueUntil(mover, THERE, Outcome.Done.class::isInstance);
             assertThat(replicas(rig).existing()).containsExactly(new BrokerId(101));
         }
     }
 
     private static Replicas replicas(KafkaRig rig) {
-        return rig.look().partitions().stream()
+        return rig.readView().partitions().stream()
                 .filter(partition -> partition.id().equals(new PartitionId("load-1", 0)))
                 .findFirst()
                 .orElseThrow()

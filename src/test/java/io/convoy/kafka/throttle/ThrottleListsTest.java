@@ -1,7 +1,7 @@
 package io.convoy.kafka.throttle;
 
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.ids;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.Assignment;
@@ -15,17 +15,17 @@ import org.junit.jupiter.api.Test;
 class ThrottleListsTest {
 
     private static final List<PartitionState> PARTITIONS = List.of(
-            healthy("orders", 2, "1GiB", 1, 2, 3),
-            healthy("orders", 10, "1GiB", 3, 1, 2),
-            healthy("clicks", 0, "1GiB", 2, 3),
-            healthy("other", 0, "1GiB", 1, 2));
+            healthyPartition("orders", 2, "1GiB", 1, 2, 3),
+            healthyPartition("orders", 10, "1GiB", 3, 1, 2),
+            healthyPartition("clicks", 0, "1GiB", 2, 3),
+            healthyPartition("other", 0, "1GiB", 1, 2));
 
     @Test
     void onlyTheLeadersAndTheNewReplicasOfTheBatchAreListed() {
         ReassignmentOperation.Add batch = new ReassignmentOperation.Add(new Assignment(Map.of(
-                new PartitionId("orders", 10), ids(12, 3, 1, 2),
-                new PartitionId("orders", 2), ids(11, 1, 2, 3),
-                new PartitionId("clicks", 0), ids(13, 2, 3))));
+                new PartitionId("orders", 10), brokerIds(12, 3, 1, 2),
+                new PartitionId("orders", 2), brokerIds(11, 1, 2, 3),
+                new PartitionId("clicks", 0), brokerIds(13, 2, 3))));
 
         ThrottleLists lists = ThrottleLists.of(batch.replicas(), PARTITIONS);
 
@@ -36,7 +36,7 @@ class ThrottleListsTest {
     @Test
     void aMereReorderingThrottlesNobody() {
         ReassignmentOperation.Add batch =
-                new ReassignmentOperation.Add(new Assignment(Map.of(new PartitionId("clicks", 0), ids(3, 2))));
+                new ReassignmentOperation.Add(new Assignment(Map.of(new PartitionId("clicks", 0), brokerIds(3, 2))));
 
         assertThat(ThrottleLists.of(batch.replicas(), PARTITIONS).isEmpty()).isTrue();
     }

@@ -1,9 +1,9 @@
 package io.convoy.kafka.throttle;
 
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.ids;
-import static io.convoy.kafka.reassignment.Planning.set;
-import static io.convoy.kafka.reassignment.Planning.with;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIdSet;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.RunId;
@@ -90,12 +90,12 @@ class ThrottleTest {
         assertThat(throttle.appliesTo(copied("orders", 1, 4))).isTrue();
         assertThat(throttle.appliesTo(copied("orders", 11, 4))).isFalse();
         assertThat(throttle.appliesTo(copied("clicks", 1, 4))).isFalse();
-        assertThat(throttle.appliesTo(healthy("orders", 1, "1GiB", 1, 4))).isFalse();
+        assertThat(throttle.appliesTo(healthyPartition("orders", 1, "1GiB", 1, 4))).isFalse();
     }
 
     private static PartitionState copied(String topic, int partition, int to) {
-        PartitionState healthy = healthy(topic, partition, "1GiB", 1, to);
-        return with(healthy, new Replicas(ids(to, 1), Optional.of(new BrokerId(1)), set(1), set(to), Set.of()));
+        PartitionState healthy = healthyPartition(topic, partition, "1GiB", 1, to);
+        return withReplicas(healthy, new Replicas(brokerIds(to, 1), Optional.of(new BrokerId(1)), brokerIdSet(1), brokerIdSet(to), Set.of()));
     }
 
     @Test

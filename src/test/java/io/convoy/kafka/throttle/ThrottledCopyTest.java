@@ -1,7 +1,7 @@
 package io.convoy.kafka.throttle;
 
-import static io.convoy.kafka.reassignment.Planning.healthy;
-import static io.convoy.kafka.reassignment.Planning.ids;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.RunId;
@@ -26,7 +26,7 @@ class ThrottledCopyTest {
             1_000_000,
             Map.of(ThrottleSetting.ofTopic("orders", ThrottleSetting.FOLLOWER_REPLICAS), List.of("0:4")),
             Map.of());
-    private static final PartitionState OTHER = healthy("other", 0, "1GiB", 1, 2);
+    private static final PartitionState OTHER = healthyPartition("other", 0, "1GiB", 1, 2);
 
     @Test
     void itIsWhatIsListedAndStillCopied() {
@@ -35,14 +35,14 @@ class ThrottledCopyTest {
         assertThat(copy.partitions()).extracting(PartitionState::id).containsExactly(new PartitionId("orders", 0));
         assertThat(copy.toLists().followers()).isEqualTo(Map.of("orders", List.of("0:4")));
         assertThat(copy.toLists().leaders()).isEqualTo(Map.of("orders", List.of("0:1")));
-        assertThat(copy(4, healthy("orders", 0, "1GiB", 4, 1, 2)).isFinished()).isTrue();
+        assertThat(copy(4, healthyPartition("orders", 0, "1GiB", 4, 1, 2)).isFinished()).isTrue();
     }
 
     @Test
     void aReplicaThatLagsCountsWhereNobodyMovesItAndItsBrokerIsAlive() {
         PartitionState lagging = new PartitionState(
                 OTHER.id(),
-                Replicas.withoutReassignment(ids(1, 3), Optional.of(new BrokerId(1)), Set.of(new BrokerId(1))),
+                Replicas.withoutReassignment(brokerIds(1, 3), Optional.of(new BrokerId(1)), Set.of(new BrokerId(1))),
                 OTHER.size(),
                 1);
 
@@ -60,9 +60,9 @@ class ThrottledCopyTest {
 
     /** To broker 4, beside 1 and 2. */
     private static PartitionState copied(String topic, int number) {
-        PartitionState before = healthy(topic, number, "1GiB", 1, 2);
+        PartitionState before = healthyPartition(topic, number, "1GiB", 1, 2);
         Replicas copying = new Replicas(
-                ids(4, 1, 2), Optional.of(new BrokerId(1)), Set.copyOf(ids(1, 2)), Set.of(new BrokerId(4)), Set.of());
+                brokerIds(4, 1, 2), Optional.of(new BrokerId(1)), Set.copyOf(brokerIds(1, 2)), Set.of(new BrokerId(4)), Set.of());
         return new PartitionState(before.id(), copying, before.size(), 1);
     }
 }

@@ -82,8 +82,8 @@ class ThrottledMoveIT {
 
     @BeforeAll
     static void startBothSides() throws ExecutionException, InterruptedException {
-        TestLab.rest();
-        TestKafka.discard();
+        TestLab.stopSource();
+        TestKafka.deleteNodes();
         source = start(SOURCE);
         TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 1, 2, ByteSize.parse("48MiB")));
         admin = Admin.create(Map.of(
@@ -116,14 +116,14 @@ class ThrottledMoveIT {
         witness.close();
         rig.close();
         admin.close();
-        TestKafka.discard();
+        TestKafka.deleteNodes();
     }
 
     /** 24 MiB within ten minutes, of which the loader needed but a few seconds. */
     @Test
     @Order(0)
     void whatClientsWriteIsSeenFromOffsetsAndSizes() {
-        Traffic traffic = live().readTraffic(rig.look(), Instant.now());
+        Traffic traffic = live().readTraffic(rig.readView(), Instant.now());
 
         long loaded = traffic.writeRates().getOrDefault(new PartitionId("load-1", 0), 0L);
         assertThat(loaded).isBetween(30_000L, 54_000L);
@@ -135,7 +135,7 @@ class ThrottledMoveIT {
     @Order(0)
     void theGroupsThatReadAPartitionAreCounted() {
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        live().readTraffic(rig.look(), Instant.now()).groupCounts())
+                        live().readTraffic(rig.readView(), Instant.now()).groupCounts())
                 .containsEntry(new PartitionId(KafkaWitness.TOPIC, 0), 1)
                 .doesNotContainKey(new PartitionId("load-1", 0)));
     }
@@ -144,15 +144,15 @@ class ThrottledMoveIT {
     @Order(1)
     void aCopyIsHeldToItsRateByExplicitLists() {
         witness.beginPhase("throttled");
-        MovePartitionsHandler mover = rig.mover();
-        rig.until(mover, THERE, outcome -> received(crossing()) > RATE);
+        MovePartitionsHandler mover = rig.newReassignmentHandler();
+        rig.pollUntil(mover, THERE, outcome -> received(crossing()) > RATE);
 
         Map<PartitionId, BrokerId> copies = crossing();
         long before = received(copies);
         long lag = lag();
         long began = System.nanoTime();
         await().during(Duration.ofSeconds(5)).atMost(Duration.ofMinutes(3)).until(() -> {
-            rig.until(mover, THERE, outcome -> true);
+            rig.pollUntil(mover, THERE, outcome -> true);
             return true;
         });
         double aSecond = (received(copies) - before) / ((System.nanoTime() - began) / 1e9) / copies.size();
@@ -168,13 +168,13 @@ class ThrottledMoveIT {
     @Test
     @Order(2)
     void aConvoyThatDiesLeavesItsThrottleToTheNextAndSaysThatItStands() {
-        Outcome outcome = rig.until(rig.mover(), THERE, Outcome.Waiting.class::isInstance);
+        Outcome outcome = rig.pollUntil(rig.newReassignmentHandler(), THERE, Outcome.Waiting.class::isInstance);
 
         assertThat(detail(outcome)).contains("throttled to 1MiB a second and broker");
-        assertThat(rig.throttles().findThrottle(rig.cluster().name()))
+        assertThat(rig.throttleLedger().findThrottle(rig.cluster().name()))
                 .hasValueSatisfying(held -> assertThat(held.run()).isEqualTo(StepDriver.RUN));
-        rig.settleThrottle(Optional.of(new RunState.Running(0)));
-        rig.settleThrottle(Optional.of(new RunState.Running(0).paused("by the test")));
+        rig.reconcileThrottle(Optional.of(new RunState.Running(0)));
+        rig.reconcileThrottle(Optional.of(new RunState.Running(0).paused("by the test")));
         assertThat(standing()).isNotEqualTo(OWNERS);
     }
 
@@ -182,20 +182,20 @@ class ThrottledMoveIT {
     @Order(3)
     void noBatchBeginsWhileAPartitionIsUnderMinInSyncReplicas() {
         witness.beginPhase("a broker is down");
-        MovePartitionsHandler mover = rig.mover();
+        MovePartitionsHandler mover = rig.newReassignmentHandler();
         int lost = sender();
         source.nodes().get(lost - 1).kill();
 
-        Outcome outcome = rig.until(mover, THERE, told -> detail(told).contains("below min.insync.replicas"));
-        rig.until(mover, THERE, told -> reassigned().isEmpty() && !detail(told).contains("throttle"));
+        Outcome outcome = rig.pollUntil(mover, THERE, told -> detail(told).contains("below min.insync.replicas"));
+        rig.pollUntil(mover, THERE, told -> reassigned().isEmpty() && !detail(told).contains("throttle"));
         Map<PartitionId, List<BrokerId>> before = assignment();
         await().during(Duration.ofSeconds(3)).atMost(Duration.ofMinutes(3)).until(() -> {
-            rig.until(mover, THERE, told -> detail(told).contains("below min.insync.replicas"));
+            rig.pollUntil(mover, THERE, told -> detail(told).contains("below min.insync.replicas"));
             return reassigned().isEmpty();
         });
 
         assertThat(detail(outcome)).contains("pairs-").contains("waits");
-        assertThat(rig.throttles().findThrottle(rig.cluster().name()))
+        assertThat(rig.throttleLedger().findThrottle(rig.cluster().name()))
                 .as("what could not be taken from the broker that is down")
                 .hasValueSatisfying(held -> assertThat(held.brokerIds()).containsExactly("" + lost))
                 .hasValueSatisfying(held -> assertThat(held.entries()).isEmpty());
@@ -209,11 +209,11 @@ class ThrottledMoveIT {
         source.nodes().stream().filter(node -> !node.isRunning()).forEach(source::startNode);
         witness.beginPhase("moving on");
 
-        Outcome end = rig.until(rig.mover(), THERE, Outcome.Done.class::isInstance);
+        Outcome end = rig.pollUntil(rig.newReassignmentHandler(), THERE, Outcome.Done.class::isInstance);
 
         assertThat(((Outcome.Done) end).evidence()).contains("Read back: no throttle of this move is left");
         assertThat(standing()).isEqualTo(OWNERS);
-        assertThat(rig.throttles().listThrottledClusters()).isEmpty();
+        assertThat(rig.throttleLedger().listThrottledClusters()).isEmpty();
         assertThat(onlyArrived(assignment())).isEqualTo(assignment().size());
     }
 
@@ -221,13 +221,13 @@ class ThrottledMoveIT {
     @Order(5)
     void aThrottleWhoseRunIsGoneIsRemovedInMidCopy() {
         witness.beginPhase("moving back");
-        rig.until(rig.mover(), BACK, outcome -> !reassigned().isEmpty());
+        rig.pollUntil(rig.newReassignmentHandler(), BACK, outcome -> !reassigned().isEmpty());
         assertThat(standing()).isNotEqualTo(OWNERS);
 
         // As the monitor does: what is read back too early from a broker that lags behind is looked at again.
         await().atMost(Duration.ofMinutes(3)).until(() -> {
-            rig.settleThrottle(Optional.empty());
-            return rig.throttles().listThrottledClusters().isEmpty();
+            rig.reconcileThrottle(Optional.empty());
+            return rig.throttleLedger().listThrottledClusters().isEmpty();
         });
 
         assertThat(standing()).isEqualTo(OWNERS);
@@ -236,11 +236,11 @@ class ThrottledMoveIT {
     @Test
     @Order(6)
     void noRecordWasLostDoubledOrPutOutOfOrder() {
-        WitnessedRecords.areFlawless(witness);
+        WitnessedRecords.assertFlawless(witness);
     }
 
     private static LiveCluster live() {
-        return rig.links().getCluster(rig.cluster());
+        return rig.connections().getCluster(rig.cluster());
     }
 
     private static ThrottleSetting sendingRate(int broker) {
@@ -249,7 +249,7 @@ class ThrottledMoveIT {
 
     /** The old broker that leads what is being copied. */
     private static int sender() {
-        return rig.look().partitions().stream()
+        return rig.readView().partitions().stream()
                 .map(PartitionState::replicas)
                 .filter(Replicas::isBeingReassigned)
                 .flatMap(replicas -> replicas.leader().stream())
@@ -265,7 +265,7 @@ class ThrottledMoveIT {
     /** The partitions of the loaded topic that come over the link now, and to whom; each broker gets one at a time. */
     private static Map<PartitionId, BrokerId> crossing() {
         Map<PartitionId, BrokerId> crossing = new TreeMap<>();
-        rig.look().partitions().stream()
+        rig.readView().partitions().stream()
                 .filter(partition -> partition.id().topic().equals("load-1")
                         && partition
                                 .replicas()
@@ -296,14 +296,14 @@ class ThrottledMoveIT {
 
     /** Bytes that the copy lacks. */
     private static long lag() {
-        Throttle held = rig.throttles().findThrottle(rig.cluster().name()).orElseThrow();
+        Throttle held = rig.throttleLedger().findThrottle(rig.cluster().name()).orElseThrow();
         return live().withAdmin(ReplicaLagReader::new)
-                .readLagBytes(ThrottledCopy.of(held, rig.look()))
+                .readLagBytes(ThrottledCopy.of(held, rig.readView()))
                 .orElseThrow();
     }
 
     private static Collection<PartitionId> reassigned() {
-        return rig.look().partitions().stream()
+        return rig.readView().partitions().stream()
                 .filter(partition -> partition.replicas().isBeingReassigned())
                 .map(PartitionState::id)
                 .toList();
@@ -311,7 +311,7 @@ class ThrottledMoveIT {
 
     private static Map<PartitionId, List<BrokerId>> assignment() {
         Map<PartitionId, List<BrokerId>> assignment = new TreeMap<>();
-        rig.look()
+        rig.readView()
                 .partitions()
                 .forEach(partition ->
                         assignment.put(partition.id(), partition.replicas().assigned()));
@@ -326,13 +326,13 @@ class ThrottledMoveIT {
 
     private static Optional<String> set(ThrottleSetting setting) {
         return live().withAdmin(ThrottleConfigAdmin::new)
-                .readSettings(List.of(setting), rig.look())
+                .readSettings(List.of(setting), rig.readView())
                 .valueOf(setting);
     }
 
     /** Everything that throttles replication anywhere in the cluster. */
     private static Map<ThrottleSetting, Optional<String>> standing() {
-        KafkaView view = rig.look();
+        KafkaView view = rig.readView();
         Collection<ThrottleSetting> all = new TreeSet<>();
         view.brokers().forEach(broker -> {
             all.add(ThrottleSetting.ofBroker(broker.id(), ThrottleSetting.LEADER_RATE));

@@ -40,52 +40,52 @@ class ThrottlesTest {
     @Test
     void whatIsKeptIsThereUntilItIsForgotten() {
         keepsAndForgets(store);
-        keepsAndForgets(new RememberedThrottles());
+        keepsAndForgets(new InMemoryThrottleLedger());
     }
 
     @Test
     void onlyOneAtATimeIsAlone() {
         isAlone(store);
-        isAlone(new RememberedThrottles());
+        isAlone(new InMemoryThrottleLedger());
     }
 
     @Test
     void anIntentIsSafeBeforeItsEffectEvenIfTheWorkFails() {
         outlivesFailure(store);
-        outlivesFailure(new RememberedThrottles());
+        outlivesFailure(new InMemoryThrottleLedger());
     }
 
-    private static void keepsAndForgets(ThrottleLedger throttles) {
-        throttles.save(CLUSTER, THROTTLE);
-        assertThat(throttles.findThrottle(CLUSTER)).hasValue(THROTTLE);
-        assertThat(throttles.listThrottledClusters()).contains(CLUSTER);
+    private static void keepsAndForgets(ThrottleLedger ledger) {
+        ledger.save(CLUSTER, THROTTLE);
+        assertThat(ledger.findThrottle(CLUSTER)).hasValue(THROTTLE);
+        assertThat(ledger.listThrottledClusters()).contains(CLUSTER);
 
         Throttle other = new Throttle(new RunId(new UUID(5, 6)), 2, Map.of(), THROTTLE.originalRates());
-        throttles.save(CLUSTER, other);
-        assertThat(throttles.findThrottle(CLUSTER)).hasValue(other);
+        ledger.save(CLUSTER, other);
+        assertThat(ledger.findThrottle(CLUSTER)).hasValue(other);
 
-        throttles.deleteThrottle(CLUSTER);
-        throttles.deleteThrottle(CLUSTER);
-        assertThat(throttles.findThrottle(CLUSTER)).isEmpty();
-        assertThat(throttles.listThrottledClusters()).doesNotContain(CLUSTER);
+        ledger.deleteThrottle(CLUSTER);
+        ledger.deleteThrottle(CLUSTER);
+        assertThat(ledger.findThrottle(CLUSTER)).isEmpty();
+        assertThat(ledger.listThrottledClusters()).doesNotContain(CLUSTER);
     }
 
-    private static void isAlone(ThrottleLedger throttles) {
-        Optional<Optional<String>> inner = throttles.tryWithLock(
-                CLUSTER, () -> CompletableFuture.supplyAsync(() -> throttles.tryWithLock(CLUSTER, () -> "two"))
+    private static void isAlone(ThrottleLedger ledger) {
+        Optional<Optional<String>> inner = ledger.tryWithLock(
+                CLUSTER, () -> CompletableFuture.supplyAsync(() -> ledger.tryWithLock(CLUSTER, () -> "two"))
                         .get());
 
         assertThat(inner).hasValue(Optional.empty());
-        assertThat(throttles.tryWithLock(CLUSTER, () -> "afterwards")).hasValue("afterwards");
+        assertThat(ledger.tryWithLock(CLUSTER, () -> "afterwards")).hasValue("afterwards");
     }
 
-    private static void outlivesFailure(ThrottleLedger throttles) {
-        assertThatThrownBy(() -> throttles.tryWithLock(CLUSTER, () -> {
-                    throttles.save(CLUSTER, THROTTLE);
+    private static void outlivesFailure(ThrottleLedger ledger) {
+        assertThatThrownBy(() -> ledger.tryWithLock(CLUSTER, () -> {
+                    ledger.save(CLUSTER, THROTTLE);
                     throw new UnreachableKafkaException("killed in the middle");
                 }))
                 .hasStackTraceContaining("killed in the middle");
-        assertThat(throttles.findThrottle(CLUSTER)).hasValue(THROTTLE);
-        throttles.deleteThrottle(CLUSTER);
+        assertThat(ledger.findThrottle(CLUSTER)).hasValue(THROTTLE);
+        ledger.deleteThrottle(CLUSTER);
     }
 }

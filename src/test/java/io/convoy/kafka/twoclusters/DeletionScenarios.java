@@ -50,17 +50,17 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
 
-    private static final String RETIRE = "retire-dc_from";
+    private static final String RETIRE_STEP = "retire-dc_from";
     private static final String LATE_TOPIC = "forgotten";
-    private static final ProvisionerSelector LAB = new ProvisionerSelector(TestLab::provisioner);
+    private static final ProvisionerSelector LAB_PROVISIONERS = new ProvisionerSelector(TestLab::provisioner);
 
     GuardProbe drainGuard() {
-        return probe(new DrainedClusterGuard(rig.links(), LAB));
+        return createProbe(new DrainedClusterGuard(rig.connections(), LAB_PROVISIONERS));
     }
 
     /** Returns the losses that an operator would have to accept now to roll back a MirrorMaker migration. */
     List<String> listLossesOfMirrorRollback() {
-        return probe(new MirrorRollbackGuard(rig.links(), LAB)).listObjections("provision-dc_to", Direction.BACK);
+        return createProbe(new MirrorRollbackGuard(rig.connections(), LAB_PROVISIONERS)).listObjections("provision-dc_to", Direction.BACK);
     }
 
     /**
@@ -69,56 +69,56 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
      */
     void retireDrainedSourceAfterLateWrites() throws Exception {
         GuardProbe guard = drainGuard();
-        guard.awaitConsent(RETIRE, Direction.FORWARD);
-        writeLate();
-        assertThat(guard.listObjections(RETIRE, Direction.FORWARD))
+        guard.awaitConsent(RETIRE_STEP, Direction.FORWARD);
+        writeLateRecords();
+        assertThat(guard.listObjections(RETIRE_STEP, Direction.FORWARD))
                 .containsExactly("group:slow", "topic:" + LATE_TOPIC, "topic:paid");
 
-        try (Admin admin = TestPair.admin(TestPair.SOURCE)) {
+        try (Admin admin = KafkaClusterPair.createAdmin(KafkaClusterPair.SOURCE)) {
             admin.alterConsumerGroupOffsets("slow", Map.of(new TopicPartition("paid", 0), new OffsetAndMetadata(7)))
                     .all()
                     .get();
         }
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(guard.listObjections(RETIRE, Direction.FORWARD))
+                .untilAsserted(() -> assertThat(guard.listObjections(RETIRE_STEP, Direction.FORWARD))
                         .containsExactly("topic:" + LATE_TOPIC));
         guard.acceptLoss("topic", LATE_TOPIC);
-        guard.retire(RETIRE);
+        guard.retireNodes(RETIRE_STEP);
 
         assertThat(guard.notes().listMeasurements())
                 .flatExtracting(Measurement::rows)
                 .anyMatch(row -> row.subList(0, 2).equals(List.of("paid", "7")));
     }
 
-    void retireMirroredSourceAfterLateWrites(MirrorMakerReconciler keeper) throws Exception {
-        GuardProbe guard = probe(new MirroredSourceGuard(rig.links(), LAB, keeper));
-        guard.awaitConsent(RETIRE, Direction.FORWARD);
-        writeLate();
-        assertThat(guard.listObjections(RETIRE, Direction.FORWARD))
+    void retireMirroredSourceAfterLateWrites(MirrorMakerReconciler reconciler) throws Exception {
+        GuardProbe guard = createProbe(new MirroredSourceGuard(rig.connections(), LAB_PROVISIONERS, reconciler));
+        guard.awaitConsent(RETIRE_STEP, Direction.FORWARD);
+        writeLateRecords();
+        assertThat(guard.listObjections(RETIRE_STEP, Direction.FORWARD))
                 .containsExactly("topic:" + LATE_TOPIC, "topic:paid");
 
-        guard.retire(RETIRE);
+        guard.retireNodes(RETIRE_STEP);
 
-        assertThat(readTimestamps(TestPair.DESTINATION, LATE_TOPIC, 1)).hasSize(1);
-        assertThat(readTimestamps(TestPair.DESTINATION, "paid", 41)).hasSize(41);
+        assertThat(readTimestamps(KafkaClusterPair.DESTINATION, LATE_TOPIC, 1)).hasSize(1);
+        assertThat(readTimestamps(KafkaClusterPair.DESTINATION, "paid", 41)).hasSize(41);
     }
 
-    void waiveGroupThatNeverReturns(ReadThere planned) {
+    void waiveGroupThatNeverReturns(ReadThere plannedStep) {
         ReadThere step = new ReadThere(
-                planned.source(), planned.destination(), "", List.of(PairWitness.GROUP, "console-consumer-1"));
-        assertWaivable(new AwaitTargetConsumersHandler(rig.links()), step, "console-consumer-1");
+                plannedStep.source(), plannedStep.destination(), "", List.of(PairWitness.GROUP, "console-consumer-1"));
+        assertWaivable(new AwaitTargetConsumersHandler(rig.connections()), step, "console-consumer-1");
     }
 
     /**
      * Checks that a group without translated offsets can be waived. A prefix under which nothing is copied stands in
      * for offsets that MirrorMaker never translates.
      */
-    void waiveGroupWithoutTranslation(MirrorMakerReconciler keeper) {
+    void waiveGroupWithoutTranslation(MirrorMakerReconciler reconciler) {
         TranslateGroups step = new TranslateGroups("dc_from", "dc_to", "never-copied.", Duration.ZERO);
-        TranslateGroupsHandler handler = new TranslateGroupsHandler(rig.links(), keeper);
+        TranslateGroupsHandler handler = new TranslateGroupsHandler(rig.connections(), reconciler);
         StepDriver driver = newDriver();
         Instant now = Instant.now();
-        StepContext overdue = new StepContext(
+        StepContext overdueContext = new StepContext(
                 StepDriver.RUN,
                 new StepId("step"),
                 Direction.FORWARD,
@@ -130,35 +130,35 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
                 driver.notes());
         Outcome outcome = await().atMost(Duration.ofMinutes(1))
                 .until(
-                        () -> handler.advance(step, overdue, new StepMemory<>(Optional.empty())),
-                        seen -> !StepObjections.listIn(seen).isEmpty());
+                        () -> handler.advance(step, overdueContext, new StepMemory<>(Optional.empty())),
+                        polledOutcome -> !StepObjections.listIn(polledOutcome).isEmpty());
         assertThat(StepObjections.listIn(outcome))
                 .extracting(StepObjection::name)
                 .contains("group:paid");
-        driver.overrule(outcome);
-        driver.complete(handler, step);
+        driver.waiveObjections(outcome);
+        driver.completeStep(handler, step);
     }
 
     private StepDriver newDriver() {
         return new StepDriver(
                 rig.cluster(),
-                new StepDriver.Patience(Duration.ofMinutes(1), Duration.ofMillis(200)),
+                new StepDriver.PollLimits(Duration.ofMinutes(1), Duration.ofMillis(200)),
                 UnreachableKafkaException.class::isInstance);
     }
 
     <S extends Step> void assertWaivable(StatelessHandler<S> handler, S step, String group) {
         StepDriver driver = newDriver();
-        Outcome outcome = driver.until(handler, step, seen -> StepObjections.listIn(seen).stream()
+        Outcome outcome = driver.pollUntil(handler, step, polledOutcome -> StepObjections.listIn(polledOutcome).stream()
                 .map(StepObjection::name)
                 .toList()
                 .equals(List.of("group:" + group)));
-        driver.overrule(outcome);
-        assertThat(driver.complete(handler, step)).anyMatch(line -> line.contains("waived groups " + group));
+        driver.waiveObjections(outcome);
+        assertThat(driver.completeStep(handler, step)).anyMatch(line -> line.contains("waived groups " + group));
     }
 
-    static void send(String topic) throws Exception {
+    static void produceRecord(String topic) throws Exception {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", TestPair.SOURCE.bootstrapServers()),
+                Map.of("bootstrap.servers", KafkaClusterPair.SOURCE.bootstrapServers()),
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(topic, 0, null, new byte[1])).get();
@@ -166,7 +166,7 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
     }
 
     /** Returns the timestamps of at least {@code minRecords} committed records from the topic's first partition. */
-    static List<Long> readTimestamps(KafkaLayout cluster, String topic, int records) {
+    static List<Long> readTimestamps(KafkaLayout cluster, String topic, int minRecords) {
         List<Long> timestamps = new ArrayList<>();
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
@@ -180,19 +180,19 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
             await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
                 consumer.poll(Duration.ofMillis(300)).forEach(record -> timestamps.add(record.timestamp()));
-                return timestamps.size() >= records;
+                return timestamps.size() >= minRecords;
             });
         }
         return timestamps;
     }
 
-    private static void writeLate() throws Exception {
-        TestPair.createTopic(LATE_TOPIC, 1, Map.of());
-        send(LATE_TOPIC);
-        send("paid");
+    private static void writeLateRecords() throws Exception {
+        KafkaClusterPair.createTopic(LATE_TOPIC, 1, Map.of());
+        produceRecord(LATE_TOPIC);
+        produceRecord("paid");
     }
 
-    private GuardProbe probe(DeletionGuard guard) {
+    private GuardProbe createProbe(DeletionGuard guard) {
         return new GuardProbe(plan, rig.cluster(), JsonNotes.empty(), guard);
     }
 }

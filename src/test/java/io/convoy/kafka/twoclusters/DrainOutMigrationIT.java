@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class DrainOutMigrationIT {
 
-    private static final KafkaLayout SOURCE = TestPair.SOURCE;
-    private static final KafkaLayout DESTINATION = TestPair.DESTINATION;
+    private static final KafkaLayout SOURCE = KafkaClusterPair.SOURCE;
+    private static final KafkaLayout DESTINATION = KafkaClusterPair.DESTINATION;
     private static final Duration APART = Duration.ofSeconds(3);
     private static final String FROM = "dc_from";
     private static final String TO = "dc_to";
@@ -54,20 +54,20 @@ class DrainOutMigrationIT {
     private static LabSteps steps;
     private static ChangePlan plan;
     private static PairWitness witness;
-    private static final List<PairWitness.Holding> LEFT = new ArrayList<>();
+    private static final List<PairWitness.TopicContents> LEFT = new ArrayList<>();
 
     @BeforeAll
     static void startTheSourceAndItsClients() throws Exception {
-        TestPair.startSource();
-        TestPair.createTopic(PairWitness.TOPIC, 3, Map.of("retention.ms", "123456789", "max.message.bytes", "654321"));
-        TestPair.createTopic("table", 2, Map.of("cleanup.policy", "compact"));
-        TestPair.createTopic("paid", 1, Map.of());
+        KafkaClusterPair.startSource();
+        KafkaClusterPair.createTopic(PairWitness.TOPIC, 3, Map.of("retention.ms", "123456789", "max.message.bytes", "654321"));
+        KafkaClusterPair.createTopic("table", 2, Map.of("cleanup.policy", "compact"));
+        KafkaClusterPair.createTopic("paid", 1, Map.of());
         sendInOneTransaction("paid", 5);
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(SOURCE, DESTINATION, DrainOutPlanBuilder.STRATEGY)
-                .withTargetSettings(TestPair.targetSettings(Map.of()));
-        TwoClusterMigration move = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), source());
-        plan = DrainOutPlanBuilder.build("lab", move);
+                .withTargetSettings(KafkaClusterPair.targetSettings(Map.of()));
+        TwoClusterMigration migration = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), source());
+        plan = DrainOutPlanBuilder.build("lab", migration);
         steps = new LabSteps(plan, rig.cluster());
     }
 
@@ -75,7 +75,7 @@ class DrainOutMigrationIT {
     static void endEverything() {
         witness.close();
         rig.close();
-        TestPair.discard();
+        KafkaClusterPair.deleteNodes();
     }
 
     @Test
@@ -90,10 +90,10 @@ class DrainOutMigrationIT {
     @Test
     @Order(2)
     void aSecondClusterIsFoundedWithTheSameTopics() throws Exception {
-        steps.provide("provision-dc_to");
-        rig.complete(new AwaitNewClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
+        steps.provisionNodes("provision-dc_to");
+        rig.completeStep(new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
 
-        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
+        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
 
         assertThat(destination().readState().clusterId())
                 .isNotEqualTo(source().readState().clusterId());
@@ -109,45 +109,45 @@ class DrainOutMigrationIT {
     @Test
     @Order(3)
     void emptyTopicsAreTakenBackAndMadeAnew() {
-        assertThat(scenarios().drainGuard().check("make-topics", RunState.Direction.BACK))
+        assertThat(scenarios().drainGuard().checkGuard("make-topics", RunState.Direction.BACK))
                 .isEmpty();
-        rig.complete(new DropTopicsHandler(rig.links()), steps.undo("make-topics", DropTopics.class));
+        rig.completeStep(new DropTopicsHandler(rig.connections()), steps.findUndoStep("make-topics", DropTopics.class));
         assertThat(destination().listTopics()).isEmpty();
 
-        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
+        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
     }
 
     @Test
     @Order(4)
     void nothingGoesOnUntilEveryGroupReadsBoth() {
-        new PairOffsetScenarios(rig, steps).measure("measure-before");
-        ReadBothHandler handler = new ReadBothHandler(rig.links());
-        ReadBoth step = steps.apply("read-both", ReadBoth.class);
-        assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
+        new PairOffsetScenarios(rig, steps).measureOffsets("measure-before");
+        ReadBothHandler handler = new ReadBothHandler(rig.connections());
+        ReadBoth step = steps.findStep("read-both", ReadBoth.class);
+        assertThat(rig.pollUntil(handler, step, Outcome.NeedsOperator.class::isInstance)
                         .toString())
                 .contains("witness (no live member there)");
         scenarios().assertWaivable(handler, step, PairWitness.GROUP);
 
-        witness.readToo(DESTINATION.bootstrapServers());
+        witness.addConsumer(DESTINATION.bootstrapServers());
 
-        rig.until(handler, step, Outcome.Done.class::isInstance);
+        rig.pollUntil(handler, step, Outcome.Done.class::isInstance);
     }
 
     @Test
     @Order(5)
     void aProducerThatStaysBehindIsSeen() {
-        AwaitQuietHandler handler = new AwaitQuietHandler(rig.links());
+        AwaitQuietHandler handler = new AwaitQuietHandler(rig.connections());
         AwaitQuiet step = new AwaitQuiet(FROM, APART);
-        rig.until(
+        rig.pollUntil(
                 handler,
                 step,
                 outcome -> outcome instanceof Outcome.Waiting waiting
                         && waiting.progress().detail().contains("still write to dc_from: topics witness"));
 
-        witness.sendTo(DESTINATION.bootstrapServers());
+        witness.switchProducerTo(DESTINATION.bootstrapServers());
 
-        rig.complete(handler, step);
-        rig.complete(new AwaitWritesHandler(rig.links()), steps.apply("arriving-dc_to", AwaitWrites.class));
+        rig.completeStep(handler, step);
+        rig.completeStep(new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
     }
 
     @Test
@@ -168,31 +168,31 @@ class DrainOutMigrationIT {
     @Order(7)
     void theSourceIsDrainedWhenTheLastGroupHasReadItsEndWhateverMarksTransactionsLeave() throws Exception {
         commit("slow", 2);
-        DrainTopicsHandler handler = new DrainTopicsHandler(rig.links());
+        DrainTopicsHandler handler = new DrainTopicsHandler(rig.connections());
         DrainTopics step = new DrainTopics(FROM, APART);
-        rig.until(handler, step, outcome -> outcome.toString()
+        rig.pollUntil(handler, step, outcome -> outcome.toString()
                 .contains("slow (lags by 4 in 1 partition and has no active member"));
         scenarios().assertWaivable(handler, new DrainTopics(FROM, Duration.ZERO), "slow");
         // As an application does that commits each record it handled: the
         // transaction's mark behind it is never committed.
         commit("slow", 5);
 
-        assertThat(rig.complete(handler, step)).anyMatch(line -> line.startsWith("witness: read to the end of 3"));
+        assertThat(rig.completeStep(handler, step)).anyMatch(line -> line.startsWith("witness: read to the end of 3"));
     }
 
     @Test
     @Order(8)
     void theSourceIsRetiredWhenItsReadersHaveLeftAndLateRecordsAreReadOrNamedAsLost() throws Exception {
         new PairOffsetScenarios(rig, steps).assertEachClusterIsComparedWithItself();
-        LeaveGroupsHandler handler = new LeaveGroupsHandler(rig.links());
-        LeaveGroups step = steps.apply("leave-dc_from", LeaveGroups.class);
-        assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
+        LeaveGroupsHandler handler = new LeaveGroupsHandler(rig.connections());
+        LeaveGroups step = steps.findStep("leave-dc_from", LeaveGroups.class);
+        assertThat(rig.pollUntil(handler, step, Outcome.NeedsOperator.class::isInstance)
                         .toString())
                 .contains("witness (1 member)");
         scenarios().assertWaivable(handler, step, PairWitness.GROUP);
-        witness.leaveFirst();
-        rig.until(handler, step, Outcome.Done.class::isInstance);
-        LEFT.add(witness.holding(SOURCE.bootstrapServers()));
+        witness.stopFirstConsumer();
+        rig.pollUntil(handler, step, Outcome.Done.class::isInstance);
+        LEFT.add(witness.readTopic(SOURCE.bootstrapServers()));
 
         scenarios().retireDrainedSourceAfterLateWrites();
     }
@@ -201,13 +201,13 @@ class DrainOutMigrationIT {
     @Order(9)
     void noRecordWasLostOrDoubled() {
         witness.stop();
-        List<PairWitness.Holding> topics = new ArrayList<>(LEFT);
-        topics.add(witness.holding(DESTINATION.bootstrapServers()));
-        PairWitness.Report report = witness.report(topics);
+        List<PairWitness.TopicContents> topics = new ArrayList<>(LEFT);
+        topics.add(witness.readTopic(DESTINATION.bootstrapServers()));
+        PairWitness.Report report = witness.stopAndReport(topics);
 
         System.out.println(report.text());
         assertThat(report.acknowledged()).isGreaterThan(500);
-        assertThat(LEFT.get(0).records()).isPositive().isLessThan(report.acknowledged());
+        assertThat(LEFT.get(0).recordCount()).isPositive().isLessThan(report.acknowledged());
         assertThat(report).isEqualTo(new PairWitness.Report(report.acknowledged(), 0, 0, 0, 0, 0, 0));
     }
 
@@ -216,11 +216,11 @@ class DrainOutMigrationIT {
     }
 
     private static TopicAndGroupAdmin source() {
-        return rig.links().getTopicAdminForSide(rig.cluster(), FROM);
+        return rig.connections().getTopicAdminForSide(rig.cluster(), FROM);
     }
 
     private static TopicAndGroupAdmin destination() {
-        return rig.links().getTopicAdminForSide(rig.cluster(), TO);
+        return rig.connections().getTopicAdminForSide(rig.cluster(), TO);
     }
 
     private static byte[] bytes(String text) {
@@ -246,7 +246,7 @@ class DrainOutMigrationIT {
 
     /** A group without members commits that it has handled so many records of the topic "paid". */
     private static void commit(String group, long handled) throws Exception {
-        try (Admin admin = TestPair.admin(SOURCE)) {
+        try (Admin admin = KafkaClusterPair.createAdmin(SOURCE)) {
             admin.alterConsumerGroupOffsets(
                             group, Map.of(new TopicPartition("paid", 0), new OffsetAndMetadata(handled)))
                     .all()

@@ -21,24 +21,24 @@ import java.util.Map;
 /** Finds a plan's steps by name (the id without its number), and creates or deletes their nodes in the lab. */
 public record LabSteps(ChangePlan plan, Cluster cluster) {
 
-    public <S extends Step> S apply(String word, Class<S> type) {
-        return type.cast(planned(word).apply());
+    public <S extends Step> S findStep(String stepName, Class<S> type) {
+        return type.cast(findPlannedStep(stepName).apply());
     }
 
-    public <S extends Step> S undo(String word, Class<S> type) {
-        return type.cast(planned(word).undo().step().orElseThrow());
+    public <S extends Step> S findUndoStep(String stepName, Class<S> type) {
+        return type.cast(findPlannedStep(stepName).undo().step().orElseThrow());
     }
 
-    private PlannedStep planned(String word) {
+    private PlannedStep findPlannedStep(String stepName) {
         return plan.steps().stream()
-                .filter(step -> step.id().word().equals(word))
+                .filter(step -> step.id().word().equals(stepName))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Executes a {@link ProvisionNodes} step. All its nodes start at once. */
-    public void provide(String word) {
-        ProvisionNodes step = apply(word, ProvisionNodes.class);
+    public void provisionNodes(String stepName) {
+        ProvisionNodes step = findStep(stepName, ProvisionNodes.class);
         LabProvisioner provisioner = TestLab.provisioner();
         List<NodeOrder> orders = step.nodes().stream()
                 .map(node -> NodeOrder.of(cluster, step, node))
@@ -49,36 +49,36 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
     }
 
     /** Provisions one node of a step with extra settings, and waits until the node is in the expected state. */
-    public ProvisionState until(
-            Class<? extends ProvisionState> wanted,
+    public ProvisionState provisionUntil(
+            Class<? extends ProvisionState> expectedState,
             ProvisionNodes step,
             PlannedNode node,
-            Map<String, String> further) {
-        NodeOrder order = NodeOrder.of(cluster, with(further, step), node);
+            Map<String, String> extraSettings) {
+        NodeOrder order = NodeOrder.of(cluster, addSettings(extraSettings, step), node);
         LabProvisioner provisioner = TestLab.provisioner();
-        return await().atMost(Duration.ofMinutes(3)).until(() -> provisioner.provide(order), wanted::isInstance);
+        return await().atMost(Duration.ofMinutes(3)).until(() -> provisioner.provide(order), expectedState::isInstance);
     }
 
-    private static ProvisionNodes with(Map<String, String> further, ProvisionNodes step) {
+    private static ProvisionNodes addSettings(Map<String, String> extraSettings, ProvisionNodes step) {
         Map<String, String> settings = new HashMap<>(step.settings());
-        settings.putAll(further);
+        settings.putAll(extraSettings);
         return new ProvisionNodes(
                 step.datacenter(), step.software(), step.version(), step.nodes(), settings, step.nodeSettings());
     }
 
-    public void discard(ProvisionNodes step, PlannedNode node) {
-        discard(NodeOrder.of(cluster, step, node));
+    public void deleteNode(ProvisionNodes step, PlannedNode node) {
+        deleteNode(NodeOrder.of(cluster, step, node));
     }
 
-    private static void discard(NodeOrder order) {
+    private static void deleteNode(NodeOrder order) {
         LabProvisioner provisioner = TestLab.provisioner();
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> provisioner.retire(order), ProvisionState.Absent.class::isInstance);
     }
 
     /** Executes a {@link RetireNodes} step. */
-    public void retire(String word) {
-        RetireNodes step = apply(word, RetireNodes.class);
-        step.nodes().forEach(node -> discard(NodeOrder.of(cluster, step, node)));
+    public void retireNodes(String stepName) {
+        RetireNodes step = findStep(stepName, RetireNodes.class);
+        step.nodes().forEach(node -> deleteNode(NodeOrder.of(cluster, step, node)));
     }
 }

@@ -64,15 +64,15 @@ class MirrorKeeperTest {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
         MirrorFailure failure =
                 new MirrorFailure("MirrorSourceConnector-0", "", "RecordTooLargeException: too large", NOW);
-        MirrorMakerReconciler keeper = keeper(recorder, Optional.of(failure));
+        MirrorMakerReconciler reconciler = keeper(recorder, Optional.of(failure));
 
-        assertThat(keeper.reconcile(cluster, NOW).map(MirrorMakerReconciler.MirrorProblem::detail))
+        assertThat(reconciler.reconcile(cluster, NOW).map(MirrorMakerReconciler.MirrorProblem::detail))
                 .contains("MirrorMaker's MirrorSourceConnector-0 has failed: RecordTooLargeException: too large."
                         + " Convoy restarts MirrorMaker every 2 min until it works");
-        keeper.reconcile(cluster, NOW.plusSeconds(119));
+        reconciler.reconcile(cluster, NOW.plusSeconds(119));
         assertThat(recorder.stopped).hasSize(1);
 
-        keeper.reconcile(cluster, NOW.plusSeconds(120));
+        reconciler.reconcile(cluster, NOW.plusSeconds(120));
         assertThat(recorder.stopped).hasSize(2);
     }
 
@@ -80,13 +80,13 @@ class MirrorKeeperTest {
     void oneThatTakesLongToStartIsNotRestartedForWhatItSaidBefore() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
         MirrorFailure old = new MirrorFailure("MirrorSourceConnector-0", "", "out of memory", NOW.minusSeconds(60));
-        MirrorMakerReconciler keeper = keeper(recorder, Optional.of(old));
+        MirrorMakerReconciler reconciler = keeper(recorder, Optional.of(old));
 
-        keeper.reconcile(cluster, NOW);
-        keeper.reconcile(cluster, NOW.plusSeconds(599));
+        reconciler.reconcile(cluster, NOW);
+        reconciler.reconcile(cluster, NOW.plusSeconds(599));
         assertThat(recorder.stopped).hasSize(1);
 
-        keeper.reconcile(cluster, NOW.plusSeconds(600));
+        reconciler.reconcile(cluster, NOW.plusSeconds(600));
         assertThat(recorder.stopped).hasSize(2);
     }
 

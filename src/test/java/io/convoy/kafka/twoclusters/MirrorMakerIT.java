@@ -1,6 +1,6 @@
 package io.convoy.kafka.twoclusters;
 
-import static io.convoy.kafka.client.KafkaRig.says;
+import static io.convoy.kafka.client.KafkaRig.reportsProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -68,8 +68,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class MirrorMakerIT {
 
-    private static final KafkaLayout SOURCE = TestPair.SOURCE;
-    private static final KafkaLayout DESTINATION = TestPair.DESTINATION;
+    private static final KafkaLayout SOURCE = KafkaClusterPair.SOURCE;
+    private static final KafkaLayout DESTINATION = KafkaClusterPair.DESTINATION;
     private static final String FROM = "dc_from";
     private static final String TO = "dc_to";
     private static final int HANDLED = 15;
@@ -87,28 +87,28 @@ class MirrorMakerIT {
 
     @BeforeAll
     static void startTheSourceAndItsClients() throws Exception {
-        TestPair.startSource(TestPair.AUTHORIZER);
-        TestPair.createTopic(PairWitness.TOPIC, 3, Map.of());
-        TestPair.createTopic("paid", 1, Map.of());
+        KafkaClusterPair.startSource(KafkaClusterPair.AUTHORIZER);
+        KafkaClusterPair.createTopic(PairWitness.TOPIC, 3, Map.of());
+        KafkaClusterPair.createTopic("paid", 1, Map.of());
         sendInTransactions("paid", 40);
         // Behind each record stands the mark of its transaction, which is not copied: offsets there are half as high.
         commit("paid", "paid", 2 * HANDLED);
         // MirrorMaker's usual exclusions would leave this topic and this group behind, its usual producer this record.
-        TestPair.createTopic(LARGE, 1, Map.of("max.message.bytes", "8000000"));
+        KafkaClusterPair.createTopic(LARGE, 1, Map.of("max.message.bytes", "8000000"));
         sendLarge();
         commit("connect-sink", LARGE, 1);
         for (String topic : TIMESTAMP_SETTINGS.keySet()) {
-            TestPair.createTopic(topic, 1, Map.of());
-            DeletionScenarios.send(topic);
+            KafkaClusterPair.createTopic(topic, 1, Map.of());
+            DeletionScenarios.produceRecord(topic);
         }
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(SOURCE, DESTINATION, MirrorMakerPlanBuilder.STRATEGY)
-                .reachedBy(TestPair.LISTENERS.scram(SecuredListeners.LOGIN), Optional.of(everybody()))
+                .withAccess(KafkaClusterPair.LISTENERS.scramAccess(SecuredListeners.LOGIN), Optional.of(everybody()))
                 .withMirrorWorkers(2)
-                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
+                .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
         side(FROM).configureTopics(TIMESTAMP_SETTINGS);
-        TwoClusterMigration move = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), side(FROM));
-        plan = MirrorMakerPlanBuilder.build("lab", move);
+        TwoClusterMigration migration = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), side(FROM));
+        plan = MirrorMakerPlanBuilder.build("lab", migration);
         steps = new LabSteps(plan, rig.cluster());
     }
 
@@ -116,24 +116,24 @@ class MirrorMakerIT {
     static void endEverything() {
         witness.close();
         rig.close();
-        TestPair.discard();
+        KafkaClusterPair.deleteNodes();
     }
 
     @Test
     @Order(1)
     void aMirrorMakerIsStartedBesideASecondCluster() {
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
-        steps.provide("provision-dc_to");
-        rig.complete(new AwaitNewClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
-        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
+        steps.provisionNodes("provision-dc_to");
+        rig.completeStep(new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
+        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
 
         assertThat(PlanSerializer.toYaml(plan))
                 .contains("ScramLoginModule", "${directory:")
                 .doesNotContain(SecuredListeners.PASSWORD);
-        steps.provide("start-mirror");
+        steps.provisionNodes("start-mirror");
 
-        MirrorTopics step = steps.apply("mirror-topics", MirrorTopics.class);
-        rig.complete(mirror(), step);
+        MirrorTopics step = steps.findStep("mirror-topics", MirrorTopics.class);
+        rig.completeStep(mirror(), step);
 
         for (String topic : TIMESTAMP_SETTINGS.keySet()) {
             assertThat(DeletionScenarios.readTimestamps(DESTINATION, topic, 1))
@@ -152,15 +152,15 @@ class MirrorMakerIT {
         side(FROM)
                 .accessAdmin()
                 .setQuotas(Map.of(new ClientQuotaEntity(Map.of("user", "shop")), Map.of("consumer_byte_rate", 1e6)));
-        CopyAccess step = steps.apply("copy-access", CopyAccess.class);
-        CopyAccessHandler handler = new CopyAccessHandler(rig.links());
+        CopyAccess step = steps.findStep("copy-access", CopyAccess.class);
+        CopyAccessHandler handler = new CopyAccessHandler(rig.connections());
 
-        rig.until(handler, step, says("Create them in dc_to: " + SecuredListeners.USER));
-        try (Admin admin = TestPair.admin(DESTINATION)) {
+        rig.pollUntil(handler, step, reportsProgress("Create them in dc_to: " + SecuredListeners.USER));
+        try (Admin admin = KafkaClusterPair.createAdmin(DESTINATION)) {
             SecuredListeners.addUser(admin);
         }
 
-        assertThat(rig.complete(handler, step))
+        assertThat(rig.completeStep(handler, step))
                 .containsExactly("dc_to has everything of dc_from: 1 ACL, 1 quota and 1 SCRAM user");
         assertThat(side(TO).accessAdmin().readRules()).isEqualTo(side(FROM).accessAdmin().readRules());
     }
@@ -168,7 +168,7 @@ class MirrorMakerIT {
     @Test
     @Order(3)
     void aWorkerThatDiesIsStoodInForAndStartedAgain() {
-        TranslateGroups step = steps.apply("follow-groups", TranslateGroups.class);
+        TranslateGroups step = steps.findStep("follow-groups", TranslateGroups.class);
         node().kill();
         Map<PartitionId, LogSpan> written = side(FROM).readLogSpans();
         await("the other worker takes over")
@@ -176,8 +176,8 @@ class MirrorMakerIT {
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> witnessIsCopiedBeyond(written));
 
-        Outcome outcome = rig.until(groups(), step, any -> true);
-        rig.complete(groups(), step);
+        Outcome outcome = rig.pollUntil(groups(), step, any -> true);
+        rig.completeStep(groups(), step);
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Waiting.class, waiting -> assertThat(
                         waiting.progress().detail())
@@ -189,26 +189,26 @@ class MirrorMakerIT {
     @Order(4)
     void aPartOfItThatGivesUpWhileItsProcessRunsIsToldAndStartedAgain() throws Exception {
         sendRecordThatTheDestinationRefuses();
-        MirrorTopics step = steps.apply("still-mirroring", MirrorTopics.class);
+        MirrorTopics step = steps.findStep("still-mirroring", MirrorTopics.class);
 
         Optional<MirrorFailure> failure = await().atMost(Duration.ofMinutes(6))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(MirrorMakerIT::findFailureOrProvokeItAgain, Optional::isPresent);
         assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");
-        rig.until(mirror(), step, says("RecordTooLargeException"));
+        rig.pollUntil(mirror(), step, reportsProgress("RecordTooLargeException"));
         // It starts by configuring topics as they are in the source.
-        rig.complete(mirror(), step);
+        rig.completeStep(mirror(), step);
     }
 
     @Test
     @Order(5)
     void aGroupThatHasStoppedFindsItsPlaceAndReadsNothingTwiceThatItCouldKnow() {
-        LeaveGroups stopped = steps.apply("stopped-dc_from", LeaveGroups.class);
-        rig.until(new LeaveGroupsHandler(rig.links()), stopped, Outcome.NeedsOperator.class::isInstance);
-        witness.leaveFirst();
-        rig.until(new LeaveGroupsHandler(rig.links()), stopped, Outcome.Done.class::isInstance);
+        LeaveGroups stopped = steps.findStep("stopped-dc_from", LeaveGroups.class);
+        rig.pollUntil(new LeaveGroupsHandler(rig.connections()), stopped, Outcome.NeedsOperator.class::isInstance);
+        witness.stopFirstConsumer();
+        rig.pollUntil(new LeaveGroupsHandler(rig.connections()), stopped, Outcome.Done.class::isInstance);
 
-        List<String> evidence = rig.complete(groups(), steps.apply("translate-groups", TranslateGroups.class));
+        List<String> evidence = rig.completeStep(groups(), steps.findStep("translate-groups", TranslateGroups.class));
 
         System.out.println(evidence);
         announced = evidence.stream()
@@ -227,16 +227,16 @@ class MirrorMakerIT {
     @Test
     @Order(6)
     void consumersGoOverAndAreSeenThere() {
-        ReadThere step = steps.apply("read-there", ReadThere.class);
+        ReadThere step = steps.findStep("read-there", ReadThere.class);
         assertThat(step.groups()).containsExactly(PairWitness.GROUP);
-        AwaitTargetConsumersHandler handler = new AwaitTargetConsumersHandler(rig.links());
-        assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
+        AwaitTargetConsumersHandler handler = new AwaitTargetConsumersHandler(rig.connections());
+        assertThat(rig.pollUntil(handler, step, Outcome.NeedsOperator.class::isInstance)
                         .toString())
                 .contains("witness (no live member)");
 
-        witness.readToo(DESTINATION.bootstrapServers());
+        witness.addConsumer(DESTINATION.bootstrapServers());
 
-        rig.until(handler, step, Outcome.Done.class::isInstance);
+        rig.pollUntil(handler, step, Outcome.Done.class::isInstance);
         scenarios().waiveGroupThatNeverReturns(step);
         assertThat(scenarios().listLossesOfMirrorRollback())
                 .as("the destination holds only copies")
@@ -246,17 +246,17 @@ class MirrorMakerIT {
     @Test
     @Order(7)
     void producersGoOverAndTheLastRecordIsCopied() {
-        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("set-timestamp-type", MakeTopics.class));
+        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-type", MakeTopics.class));
         assertThat(settingsThere("stamped")).containsEntry("message.timestamp.type", "LogAppendTime");
         assertThat(settingsThere("fresh")).containsAllEntriesOf(MirrorSettings.NO_TIMESTAMP_LIMITS);
-        witness.sendTo(DESTINATION.bootstrapServers());
-        rig.complete(new AwaitQuietHandler(rig.links()), new AwaitQuiet(FROM, Duration.ofSeconds(3)));
+        witness.switchProducerTo(DESTINATION.bootstrapServers());
+        rig.completeStep(new AwaitQuietHandler(rig.connections()), new AwaitQuiet(FROM, Duration.ofSeconds(3)));
 
-        assertThat(rig.complete(mirror(), steps.apply("mirror-last-records", MirrorTopics.class)))
+        assertThat(rig.completeStep(mirror(), steps.findStep("mirror-last-records", MirrorTopics.class)))
                 .containsExactly("MirrorMaker has copied all 7 partitions of dc_from to their ends");
 
-        rig.complete(new AwaitWritesHandler(rig.links()), steps.apply("arriving-dc_to", AwaitWrites.class));
-        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("set-timestamp-limits", MakeTopics.class));
+        rig.completeStep(new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
+        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-limits", MakeTopics.class));
 
         assertThat(settingsThere("fresh")).containsEntry("message.timestamp.before.max.ms", "1000");
         assertThat(scenarios().listLossesOfMirrorRollback()).containsExactly("topic:" + PairWitness.TOPIC);
@@ -265,27 +265,27 @@ class MirrorMakerIT {
     @Test
     @Order(8)
     void theSourceGoesWhenLateRecordsAreCopiedAndThenTheMirror() throws Exception {
-        rig.complete(new LeaveGroupsHandler(rig.links()), steps.apply("leave-dc_from", LeaveGroups.class));
+        rig.completeStep(new LeaveGroupsHandler(rig.connections()), steps.findStep("leave-dc_from", LeaveGroups.class));
 
         scenarios().retireMirroredSourceAfterLateWrites(keeper());
-        steps.retire("stop-mirror");
+        steps.retireNodes("stop-mirror");
     }
 
     @Test
     @Order(9)
     void everyRecordIsInTheDestinationAndWasDelivered() {
         witness.stop();
-        List<PairWitness.Holding> topic = List.of(witness.holding(DESTINATION.bootstrapServers()));
-        PairWitness.Report report = witness.report(topic);
+        List<PairWitness.TopicContents> topic = List.of(witness.readTopic(DESTINATION.bootstrapServers()));
+        PairWitness.Report report = witness.stopAndReport(topic);
 
         System.out.println(report.text());
         assertThat(report.acknowledged()).isGreaterThan(500);
-        assertThat(report.lost()).as(witness.lacking(topic)).isZero();
+        assertThat(report.lost()).as(witness.describeMissing(topic)).isZero();
         assertThat(report.undelivered()).isZero();
         assertThat(report.errors()).isZero();
         // A worker that is killed within a transaction leaves aborted copies, which only read_committed hides.
         PairWitness.Report committed =
-                witness.report(List.of(witness.holdingCommitted(DESTINATION.bootstrapServers())));
+                witness.stopAndReport(List.of(witness.readCommitted(DESTINATION.bootstrapServers())));
         assertThat(committed.lost()).isZero();
         assertThat(committed.duplicated())
                 .as("although MirrorMaker was killed, and restarted")
@@ -336,28 +336,28 @@ class MirrorMakerIT {
 
     private static Map<String, String> settingsThere(String topic) {
         return side(TO).listTopics().stream()
-                .filter(shape -> shape.name().equals(topic))
+                .filter(definition -> definition.name().equals(topic))
                 .findFirst()
                 .orElseThrow()
                 .settings();
     }
 
     private static MirrorTopicsHandler mirror() {
-        return new MirrorTopicsHandler(rig.links(), keeper());
+        return new MirrorTopicsHandler(rig.connections(), keeper());
     }
 
     private static TranslateGroupsHandler groups() {
-        return new TranslateGroupsHandler(rig.links(), keeper());
+        return new TranslateGroupsHandler(rig.connections(), keeper());
     }
 
     private static MirrorMakerReconciler keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorMakerReconciler(
-                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.links()), Duration.ofSeconds(20));
+                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()), Duration.ofSeconds(20));
     }
 
     private static LabNode node() {
-        ProvisionNodes step = steps.apply("start-mirror", ProvisionNodes.class);
+        ProvisionNodes step = steps.findStep("start-mirror", ProvisionNodes.class);
         return TestLab.lab()
                 .directory()
                 .findNode(rig.cluster().name().value(), step.nodes().get(0).name())
@@ -365,7 +365,7 @@ class MirrorMakerIT {
     }
 
     private static TopicAndGroupAdmin side(String datacenter) {
-        return rig.links().getTopicAdminForSide(rig.cluster(), datacenter);
+        return rig.connections().getTopicAdminForSide(rig.cluster(), datacenter);
     }
 
     private static void sendInTransactions(String topic, int records) {
@@ -396,7 +396,7 @@ class MirrorMakerIT {
     }
 
     private static void commit(String group, String topic, long handled) throws Exception {
-        try (Admin admin = TestPair.admin(SOURCE)) {
+        try (Admin admin = KafkaClusterPair.createAdmin(SOURCE)) {
             admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(handled)))
                     .all()
                     .get();

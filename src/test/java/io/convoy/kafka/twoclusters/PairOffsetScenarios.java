@@ -11,12 +11,12 @@ import java.util.List;
 /** The scenarios of {@link DrainOutMigrationIT} for the offsets in the evidence, which run on that test's clusters. */
 record PairOffsetScenarios(KafkaRig rig, LabSteps steps) {
 
-    void measure(String word) {
-        rig.complete(new MeasureOffsetsHandler(rig.links()), steps.apply(word, MeasureOffsets.class));
+    void measureOffsets(String stepName) {
+        rig.completeStep(new MeasureOffsetsHandler(rig.connections()), steps.findStep(stepName, MeasureOffsets.class));
     }
 
     void assertEachClusterIsComparedWithItself() {
-        measure("measure-after");
+        measureOffsets("measure-after");
 
         assertThat(findWitnessRow("Topics of dc_from").get(3)).matches("0 to [1-9]\\d*");
         assertThat(findWitnessRow("Topics of dc_to")).satisfies(row -> {

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class PrefixedMirrorTrial {
 
-    private static final KafkaLayout SOURCE = TestPair.SOURCE;
+    private static final KafkaLayout SOURCE = KafkaClusterPair.SOURCE;
     private static final KafkaLayout DESTINATION = KafkaLayout.newCluster("ledger", "dc_to", "127.22.2", 1);
     private static final String FROM = "dc_from";
     private static final String TO = "dc_to";
@@ -54,40 +54,40 @@ class PrefixedMirrorTrial {
 
     @BeforeAll
     static void startTheSource() throws Exception {
-        TestPair.startSource();
-        TestPair.createTopic("paid", 1, Map.of());
+        KafkaClusterPair.startSource();
+        KafkaClusterPair.createTopic("paid", 1, Map.of());
         send();
-        rig = KafkaRig.prefixed(SOURCE, DESTINATION).withTargetSettings(TestPair.targetSettings(Map.of()));
+        rig = KafkaRig.withPrefixedMirrorTopics(SOURCE, DESTINATION).withTargetSettings(KafkaClusterPair.targetSettings(Map.of()));
         steps = new LabSteps(
                 MirrorMakerPlanBuilder.build(
                         "lab",
                         TwoClusterMigration.observe(
-                                MigrationNodes.of(rig.cluster()), rig.links().getTopicAdminForSide(rig.cluster(), FROM))),
+                                MigrationNodes.of(rig.cluster()), rig.connections().getTopicAdminForSide(rig.cluster(), FROM))),
                 rig.cluster());
     }
 
     @AfterAll
     static void endEverything() {
         rig.close();
-        TestPair.discard();
+        KafkaClusterPair.deleteNodes();
     }
 
     @Test
     void aGroupGoesOnInCopiesThatAreCalledAfterTheSource() throws Exception {
-        steps.provide("provision-dc_to");
-        rig.complete(new AwaitNewClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
-        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
-        steps.provide("start-mirror");
-        rig.complete(
-                new MirrorTopicsHandler(rig.links(), keeper()), steps.apply("mirror-last-records", MirrorTopics.class));
+        steps.provisionNodes("provision-dc_to");
+        rig.completeStep(new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
+        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
+        steps.provisionNodes("start-mirror");
+        rig.completeStep(
+                new MirrorTopicsHandler(rig.connections(), keeper()), steps.findStep("mirror-last-records", MirrorTopics.class));
         commit();
 
-        List<String> evidence = rig.complete(
-                new TranslateGroupsHandler(rig.links(), keeper()), steps.apply("follow-groups", TranslateGroups.class));
+        List<String> evidence = rig.completeStep(
+                new TranslateGroupsHandler(rig.connections(), keeper()), steps.findStep("follow-groups", TranslateGroups.class));
 
         System.out.println(evidence);
         assertThat(evidence).singleElement().asString().startsWith("paid: continues in 1 partition");
-        ConsumptionSnapshot there = rig.links().getTopicAdminForSide(rig.cluster(), TO).readConsumption();
+        ConsumptionSnapshot there = rig.connections().getTopicAdminForSide(rig.cluster(), TO).readConsumption();
         assertThat(there.logSpanOf(new PartitionId(COPY, 0)).end()).isEqualTo(RECORDS);
         assertThat(there.logSpanOf(new PartitionId("paid", 0)).end())
                 .as("what producers will write to")
@@ -111,7 +111,7 @@ class PrefixedMirrorTrial {
                 consumer.poll(Duration.ofMillis(300)).forEach(record -> got.add(record.value()));
                 return got.contains("" + (1_000 + RECORDS - 1));
             });
-            rig.until(new AwaitTargetConsumersHandler(rig.links()), step, Outcome.Done.class::isInstance);
+            rig.pollUntil(new AwaitTargetConsumersHandler(rig.connections()), step, Outcome.Done.class::isInstance);
         }
         return got;
     }
@@ -127,7 +127,7 @@ class PrefixedMirrorTrial {
     private static MirrorMakerReconciler keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorMakerReconciler(
-                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.links()), Duration.ofSeconds(20));
+                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()), Duration.ofSeconds(20));
     }
 
     private static void send() {
@@ -142,7 +142,7 @@ class PrefixedMirrorTrial {
     }
 
     private static void commit() throws Exception {
-        try (Admin admin = TestPair.admin(SOURCE)) {
+        try (Admin admin = KafkaClusterPair.createAdmin(SOURCE)) {
             admin.alterConsumerGroupOffsets(
                             "paid", Map.of(new TopicPartition("paid", 0), new OffsetAndMetadata(HANDLED)))
                     .all()

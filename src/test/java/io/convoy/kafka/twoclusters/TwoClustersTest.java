@@ -12,7 +12,7 @@ import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.kafka.planning.DrainOutPlanBuilder;
@@ -240,9 +240,9 @@ public class TwoClustersTest {
     }
 
     public static TwoClusterMigration move() {
-        KafkaView view = PaymentsView.healthy().observed().orElseThrow();
+        KafkaView view = PaymentsClusterFixture.healthy().observed().orElseThrow();
         return new TwoClusterMigration(
-                MigrationNodes.of(PaymentsView.cluster()),
+                MigrationNodes.of(PaymentsClusterFixture.cluster()),
                 Optional.of(new TwoClusterMigration.SourceState(
                         view,
                         List.of(new TopicDefinition("payments", 2, 3, Map.of("cleanup.policy", "delete"))),

@@ -13,7 +13,7 @@ import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnusedConnections;
-import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.zookeeper.ForkMetadataHandler.ForkProgress;
 import io.convoy.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.plan.model.PlannedServer;
@@ -109,7 +109,7 @@ class ManualForkTest {
     @Test
     void theOrderOfAPlanOfAnEarlierReleaseGivesACompleteFile() {
         assertThat(new ForkOrders().findReconfiguration(step)).isPresent();
-        Map<String, String> files = NodeFiles.render(ForkOrders.buildOrder(PaymentsView.cluster(), step, server));
+        Map<String, String> files = NodeFiles.render(ForkOrders.buildOrder(PaymentsClusterFixture.cluster(), step, server));
 
         assertThat(files).containsEntry("myid", "4\n");
         assertThat(files.get("zoo.cfg"))
@@ -139,7 +139,7 @@ class ManualForkTest {
                 StepDriver.RUN,
                 new StepId("130-fork-zookeeper"),
                 RunState.Direction.FORWARD,
-                PaymentsView.cluster(),
+                PaymentsClusterFixture.cluster(),
                 1,
                 START.plusSeconds(second),
                 START,

@@ -43,20 +43,20 @@ class MetadataServersTest {
 
     @Test
     void newServersAreNumberedBehindTheOldOnesAndObserveWithTheirPorts() {
-        ZooKeeperMigration servers = servers("clicks", List.of());
+        ZooKeeperMigration zooKeeper = servers("clicks", List.of());
 
-        assertThat(servers.newServers()).extracting(PlannedServer::id).containsExactly(4, 5);
-        assertThat(servers.observerSettings())
+        assertThat(zooKeeper.newServers()).extracting(PlannedServer::id).containsExactly(4, 5);
+        assertThat(zooKeeper.observerSettings())
                 .containsEntry("server.3", "10.0.0.3:2000:3000:participant;10.0.0.3:2181")
                 .containsEntry("server.4", "10.9.0.1:2000:3000:observer;10.9.0.1:2182")
                 .containsEntry("peerType", "observer");
-        assertThat(servers.voterEntries()).containsOnlyKeys("server.4", "server.5");
-        assertThat(servers.separateEnsembleSettings())
+        assertThat(zooKeeper.voterEntries()).containsOnlyKeys("server.4", "server.5");
+        assertThat(zooKeeper.separateEnsembleSettings())
                 .doesNotContainKeys("server.1", "server.2", "server.3", "peerType")
                 .containsEntry("4lw.commands.whitelist", "conf,mntr,srvr")
                 .containsEntry("tickTime", "2000")
                 .containsEntry("server.5", "10.9.0.2:2000:3000:participant;10.9.0.2:2182");
-        assertThat(servers.connectString()).isEqualTo("10.9.0.1:2182,10.9.0.2:2182/clicks");
+        assertThat(zooKeeper.connectString()).isEqualTo("10.9.0.1:2182,10.9.0.2:2182/clicks");
     }
 
     @Test

@@ -15,14 +15,14 @@ import org.apache.zookeeper.ZooKeeper;
 /** Continuously creates numbered znodes in one session, and records which were acknowledged. */
 final class ZnodeWriter implements AutoCloseable {
 
-    private static final int SESSION_MILLIS = 18_000;
+    private static final int SESSION_TIMEOUT_MILLIS = 18_000;
 
-    private final String folder;
+    private final String parentPath;
     private final ZooKeeper client;
-    private final Thread thread = new Thread(this::write, "znode-writer");
-    private final Set<String> acknowledged = new TreeSet<>();
-    private volatile boolean isEnding;
-    private volatile long longestNanos;
+    private final Thread thread = new Thread(this::writeUntilStopped, "znode-writer");
+    private final Set<String> acknowledgedNames = new TreeSet<>();
+    private volatile boolean isStopping;
+    private volatile long maxWaitNanos;
     private final AtomicInteger retries = new AtomicInteger();
     private volatile boolean hasExpired;
 
@@ -32,24 +32,24 @@ final class ZnodeWriter implements AutoCloseable {
      * @param parent the path of an existing znode
      */
     ZnodeWriter(List<Endpoint> servers, String parent) throws Exception {
-        this.folder = parent + "/written";
+        this.parentPath = parent + "/written";
         this.client = new ZooKeeper(
-                servers.stream().map(Endpoint::toString).collect(Collectors.joining(",")), SESSION_MILLIS, event -> {});
-        client.create(folder, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                servers.stream().map(Endpoint::toString).collect(Collectors.joining(",")), SESSION_TIMEOUT_MILLIS, event -> {});
+        client.create(parentPath, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         thread.start();
     }
 
-    private void write() {
+    private void writeUntilStopped() {
         int number = 0;
-        long since = System.nanoTime();
-        while (!isEnding && !hasExpired) {
+        long startNanos = System.nanoTime();
+        while (!isStopping && !hasExpired) {
             String name = "znode-" + number;
             try {
-                client.create(folder + "/" + name, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                acknowledge(name);
+                client.create(parentPath + "/" + name, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                recordAcknowledged(name);
             } catch (KeeperException.NodeExistsException e) {
                 // An earlier request created the znode, but its response was lost.
-                acknowledge(name);
+                recordAcknowledged(name);
             } catch (KeeperException.ConnectionLossException e) {
                 retries.incrementAndGet();
                 continue;
@@ -58,41 +58,41 @@ final class ZnodeWriter implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             }
-            longestNanos = Math.max(longestNanos, System.nanoTime() - since);
-            since = System.nanoTime();
+            maxWaitNanos = Math.max(maxWaitNanos, System.nanoTime() - startNanos);
+            startNanos = System.nanoTime();
             number++;
         }
     }
 
-    private synchronized void acknowledge(String name) {
-        acknowledged.add(name);
+    private synchronized void recordAcknowledged(String name) {
+        acknowledgedNames.add(name);
     }
 
-    synchronized int acknowledged() {
-        return acknowledged.size();
+    synchronized int acknowledgedCount() {
+        return acknowledgedNames.size();
     }
 
     /** Stops writing, and returns the acknowledged znodes that do not exist. */
-    Set<String> lost() throws Exception {
-        isEnding = true;
+    Set<String> stopAndFindLost() throws Exception {
+        isStopping = true;
         thread.join();
         if (hasExpired) {
             throw new AssertionError("The writer's session has expired");
         }
-        Set<String> lost = new TreeSet<>(acknowledged);
-        client.sync(folder);
-        lost.removeAll(client.getChildren(folder, false));
-        return lost;
+        Set<String> lostNames = new TreeSet<>(acknowledgedNames);
+        client.sync(parentPath);
+        lostNames.removeAll(client.getChildren(parentPath, false));
+        return lostNames;
     }
 
-    String report() {
+    String summary() {
         return "%d znodes acknowledged, %d requests made again, longest wait %d ms"
-                .formatted(acknowledged(), retries.get(), TimeUnit.NANOSECONDS.toMillis(longestNanos));
+                .formatted(acknowledgedCount(), retries.get(), TimeUnit.NANOSECONDS.toMillis(maxWaitNanos));
     }
 
     @Override
     public void close() {
-        isEnding = true;
+        isStopping = true;
         ZooKeeperSession.close(client);
     }
 }

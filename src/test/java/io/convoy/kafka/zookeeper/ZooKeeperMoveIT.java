@@ -1,6 +1,6 @@
 package io.convoy.kafka.zookeeper;
 
-import static io.convoy.kafka.client.KafkaRig.says;
+import static io.convoy.kafka.client.KafkaRig.reportsProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -117,7 +117,7 @@ class ZooKeeperMoveIT {
 
     @BeforeAll
     static void startTheSourceItsNeighbourAndItsClients() {
-        TestLab.rest();
+        TestLab.stopSource();
         discard();
         TestLab.lab().defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
         TestLab.lab().defineKafkaCluster(SOURCE.cluster(), SOURCE.orders()).start();
@@ -134,7 +134,7 @@ class ZooKeeperMoveIT {
                 new KafkaMetadata(
                         Mode.ZOOKEEPER, ENSEMBLE.endpoints(), Optional.of(CHROOT), List.of(new ClusterName("views"))),
                 NEW_SERVERS);
-        ChangePlan plan = SharedClusterPlanBuilder.build("lab", rig.move());
+        ChangePlan plan = SharedClusterPlanBuilder.build("lab", rig.readMigration());
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         steps = new LabSteps(plan, rig.cluster());
     }
@@ -156,21 +156,21 @@ class ZooKeeperMoveIT {
     @Test
     @Order(1)
     void newServersObserveAndNewBrokersUseOnlyThem() {
-        rig.complete(new CheckPartitionsHandler(rig.links()), steps.apply("check-partitions", CheckPartitions.class));
-        steps.provide("provision-zookeeper");
+        rig.completeStep(new CheckPartitionsHandler(rig.connections()), steps.findStep("check-partitions", CheckPartitions.class));
+        steps.provisionNodes("provision-zookeeper");
         assertThat(FourLetterCommands.listAllowedCommands(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
                 .as("the source has the default whitelist")
                 .containsExactly("srvr");
         assertThat(FourLetterCommands.readClientAddresses(ENSEMBLE.endpoints().get(0))).isEmpty();
-        assertThat(rig.complete(new JoinObserversHandler(), steps.apply("join-zookeeper", JoinObservers.class)))
+        assertThat(rig.completeStep(new JoinObserversHandler(), steps.findStep("join-zookeeper", JoinObservers.class)))
                 .anyMatch(line -> line.contains("no critical difference"))
                 .noneMatch(line -> line.startsWith("Other difference"));
-        steps.provide("provision-dc_new");
+        steps.provisionNodes("provision-dc_new");
 
-        rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
+        rig.completeStep(new JoinBrokersHandler(rig.connections()), steps.findStep("join-dc_new", JoinBrokers.class));
 
-        assertThat(rig.look().brokers()).hasSize(4);
-        assertThat(steps.apply("provision-dc_new", ProvisionNodes.class)
+        assertThat(rig.readView().brokers()).hasSize(4);
+        assertThat(steps.findStep("provision-dc_new", ProvisionNodes.class)
                         .settings()
                         .get("zookeeper.connect"))
                 .doesNotContain(ENSEMBLE.endpoints().get(0).host());
@@ -186,7 +186,7 @@ class ZooKeeperMoveIT {
     private static List<String> blockers(List<Endpoint> servers, String chroot) {
         KafkaMetadata metadata = new KafkaMetadata(Mode.ZOOKEEPER, servers, Optional.of(chroot), List.of());
         try (KafkaRig misled = new KafkaRig(SOURCE, DESTINATION, SharedClusterPlanBuilder.STRATEGY, metadata, NEW_SERVERS)) {
-            return SharedClusterPlanBuilder.findBlockers(misled.move()).stream()
+            return SharedClusterPlanBuilder.findBlockers(misled.readMigration()).stream()
                     .map(MigrationBlocker::reason)
                     .toList();
         }
@@ -195,16 +195,16 @@ class ZooKeeperMoveIT {
     @Test
     @Order(2)
     void partitionsMoveThereAndBackAndThereAgain() {
-        MovePartitionsHandler mover = rig.mover();
+        MovePartitionsHandler mover = rig.newReassignmentHandler();
         witness.beginPhase("moving");
-        rig.complete(mover, steps.apply("move-partitions", MovePartitions.class));
+        rig.completeStep(mover, steps.findStep("move-partitions", MovePartitions.class));
         witness.beginPhase("rolling back");
-        rig.complete(mover, steps.undo("move-partitions", MovePartitions.class));
+        rig.completeStep(mover, steps.findUndoStep("move-partitions", MovePartitions.class));
         witness.beginPhase("moving again");
 
-        rig.complete(mover, steps.apply("move-partitions", MovePartitions.class));
+        rig.completeStep(mover, steps.findStep("move-partitions", MovePartitions.class));
 
-        assertThat(rig.look().partitions())
+        assertThat(rig.readView().partitions())
                 .allSatisfy(partition ->
                         assertThat(partition.replicas().assigned()).allMatch(broker -> broker.value() > 2));
     }
@@ -212,11 +212,11 @@ class ZooKeeperMoveIT {
     @Test
     @Order(3)
     void theForkIsRefusedWhileAnOldBrokerLivesAlsoWhenAnObserverStandsStill() {
-        ForkMetadata step = steps.apply("fork-zookeeper", ForkMetadata.class);
+        ForkMetadata step = steps.findStep("fork-zookeeper", ForkMetadata.class);
         LabNode still = server(step, 2);
         still.freeze();
 
-        Outcome outcome = rig.until(fork(), step, any -> true);
+        Outcome outcome = rig.pollUntil(fork(), step, any -> true);
 
         still.thaw();
         assertThat(still.isRunning()).isTrue();
@@ -230,7 +230,7 @@ class ZooKeeperMoveIT {
         int before = znodes(ENSEMBLE.endpoints(), "/views");
 
         Outcome outcome =
-                rig.until(new CleanMetadataHandler(), steps.apply("clean-zookeeper", CleanMetadata.class), any -> true);
+                rig.pollUntil(new CleanMetadataHandler(), steps.findStep("clean-zookeeper", CleanMetadata.class), any -> true);
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Failed.class, failed -> {
             assertThat(failed.retryable()).isFalse();
@@ -245,17 +245,17 @@ class ZooKeeperMoveIT {
     @Order(5)
     void clientsThatKnowTheOldBrokersAreFoundByName() {
         witness.beginPhase("cutover");
-        rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
-        LeaveClients step = steps.apply("cutover", LeaveClients.class);
+        rig.completeStep(new NameClientsHandler(rig.connections()), steps.findStep("name-clients", NameClients.class));
+        LeaveClients step = steps.findStep("cutover", LeaveClients.class);
         BrokerMetricsReader beans = new BrokerMetricsReader();
-        LeaveClientsHandler proof = new LeaveClientsHandler(rig.links(), beans);
+        LeaveClientsHandler proof = new LeaveClientsHandler(rig.connections(), beans);
 
-        rig.until(proof, step, says("of group witness at 127.0.0.1, running since before the cutover"));
-        OldClients.write(SOURCE.bootstrapServers(), "load-1");
-        rig.goOn(proof, step, says("client unconfigured still sends requests to dc-old-"));
+        rig.pollUntil(proof, step, reportsProgress("of group witness at 127.0.0.1, running since before the cutover"));
+        OldClients.produceRecord(SOURCE.bootstrapServers(), "load-1");
+        rig.continueUntil(proof, step, reportsProgress("client unconfigured still sends requests to dc-old-"));
         witness.cutOver(DESTINATION.bootstrapServers());
-        rig.goOn(proof, step, says("running since before").negate());
-        rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
+        rig.continueUntil(proof, step, reportsProgress("running since before").negate());
+        rig.completeStep(new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
         beans.close();
     }
 
@@ -263,11 +263,11 @@ class ZooKeeperMoveIT {
     @Order(6)
     void theOldBrokersLeave() {
         witness.beginPhase("retirement");
-        steps.retire("retire-dc_old");
+        steps.retireNodes("retire-dc_old");
 
-        rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
 
-        assertThat(rig.look().brokers())
+        assertThat(rig.readView().brokers())
                 .extracting(broker -> broker.id().value())
                 .containsExactly(3, 4);
     }
@@ -276,12 +276,12 @@ class ZooKeeperMoveIT {
     @Order(7)
     void nothingIsStoppedWhileTheServerLagsThatIsToKeepWhatAllHaveSeen() throws Exception {
         witness.beginPhase("fork");
-        ForkMetadata step = steps.apply("fork-zookeeper", ForkMetadata.class);
+        ForkMetadata step = steps.findStep("fork-zookeeper", ForkMetadata.class);
         LabNode anchor = server(step, 0);
         anchor.freeze();
         write(MISSED_BY_THE_ANCHOR);
 
-        Outcome outcome = rig.until(fork(), step, any -> true);
+        Outcome outcome = rig.pollUntil(fork(), step, any -> true);
 
         anchor.thaw();
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
@@ -292,14 +292,14 @@ class ZooKeeperMoveIT {
     @Test
     @Order(8)
     void theNewServersBecomeAnEnsembleOfTheirOwnThoughOneHasLaggedBehindAndConvoyDiesInTheMiddle() throws Exception {
-        ForkMetadata step = steps.apply("fork-zookeeper", ForkMetadata.class);
+        ForkMetadata step = steps.findStep("fork-zookeeper", ForkMetadata.class);
         LabNode lagging = server(step, 2);
         lagging.freeze();
         write(MISSED_BY_ANOTHER);
         lagging.kill();
-        rig.until(fork(), step, outcome -> stopped() >= 2);
+        rig.pollUntil(fork(), step, outcome -> stopped() >= 2);
 
-        List<String> evidence = rig.complete(fork(), step);
+        List<String> evidence = rig.completeStep(fork(), step);
 
         assertThat(evidence).anyMatch(line -> line.contains("separate ensemble"));
         assertThat(NEW_SERVERS).allSatisfy(server -> {
@@ -314,8 +314,8 @@ class ZooKeeperMoveIT {
     void whatBelongsToTheNeighbourIsDeletedOnTheCopyOnly() {
         witness.beginPhase("clean");
         GuardProbe guard = new GuardProbe(steps.plan(), rig.cluster(), JsonNotes.empty(), new ExternalZnodesGuard());
-        try (ZnodeClient tree = ZnodeClient.connect(NEW_SERVERS)) {
-            tree.createEphemeral("/only-here");
+        try (ZnodeClient znodes = ZnodeClient.connect(NEW_SERVERS)) {
+            znodes.createEphemeral("/only-here");
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(guard.listObjections("clean-zookeeper", RunState.Direction.FORWARD))
                             .containsExactly("znode:/only-here"));
@@ -323,7 +323,7 @@ class ZooKeeperMoveIT {
         guard.awaitConsent("clean-zookeeper", RunState.Direction.FORWARD);
 
         List<String> evidence =
-                rig.complete(new CleanMetadataHandler(), steps.apply("clean-zookeeper", CleanMetadata.class));
+                rig.completeStep(new CleanMetadataHandler(), steps.findStep("clean-zookeeper", CleanMetadata.class));
 
         assertThat(evidence).anyMatch(line -> line.contains("separate")).anyMatch(line -> line.contains("[/views]"));
         assertThat(znodes(NEW_SERVERS, "/views")).isZero();
@@ -335,7 +335,7 @@ class ZooKeeperMoveIT {
     @Order(10)
     void theClusterIsWholeOnItsOwnEnsembleAndNoRecordWasLostDoubledOrPutOutOfOrder() {
         TopicLoader.load(DESTINATION.bootstrapServers(), new TopicLoadSpec("after", 2, 2, ByteSize.parse("1MiB")));
-        WitnessedRecords.areFlawless(witness);
+        WitnessedRecords.assertFlawless(witness);
     }
 
     @Test
@@ -344,7 +344,7 @@ class ZooKeeperMoveIT {
         Path login = Files.writeString(folder.resolve("login"), "super:never-to-be-seen");
 
         try (EnsembleAdmin admin = EnsembleAdmin.connect(ENSEMBLE.endpoints(), new SecretReference("file:" + login))) {
-            assertThat(admin.checkReconfigurationAllowed()).hasValueSatisfying(objection -> assertThat(objection.reason())
+            assertThat(admin.checkReconfigurationAllowed()).hasValueSatisfying(blocker -> assertThat(blocker.reason())
                     .contains("does not allow reconfiguration"));
         }
     }
@@ -352,7 +352,7 @@ class ZooKeeperMoveIT {
     /** Of a Convoy that has just been started. */
     private static ForkMetadataHandler fork() {
         LabProvisioner provisioner = TestLab.provisioner();
-        return new ForkMetadataHandler(any -> provisioner, rig.links());
+        return new ForkMetadataHandler(any -> provisioner, rig.connections());
     }
 
     private static long stopped() {
@@ -379,9 +379,9 @@ class ZooKeeperMoveIT {
     }
 
     private static int znodes(List<Endpoint> servers, String path) {
-        try (ZnodeClient tree = ZnodeClient.connect(servers)) {
-            tree.sync();
-            return tree.countZnodes(path);
+        try (ZnodeClient znodes = ZnodeClient.connect(servers)) {
+            znodes.sync();
+            return znodes.countZnodes(path);
         }
     }
 }

@@ -82,7 +82,7 @@ class ZooKeeperPromotionIT {
 
     @BeforeAll
     static void startTheEnsemble() throws Exception {
-        TestLab.rest();
+        TestLab.stopSource();
         discard();
         ensemble = new ZooKeeperLayout(
                 new ClusterName("visits"),
@@ -172,9 +172,9 @@ class ZooKeeperPromotionIT {
     @Test
     @Order(2)
     void newServersObserveAndTheBrokerUsesOnlyThem() {
-        steps.provide("provision-zookeeper");
+        steps.provisionNodes("provision-zookeeper");
 
-        rig.complete(new JoinObserversHandler(), steps.apply("join-zookeeper", JoinObservers.class));
+        rig.completeStep(new JoinObserversHandler(), steps.findStep("join-zookeeper", JoinObservers.class));
 
         TestLab.lab().defineKafkaCluster(DESTINATION.cluster(), DESTINATION.orders()).start();
     }
@@ -182,18 +182,18 @@ class ZooKeeperPromotionIT {
     @Test
     @Order(3)
     void votesChangeHandsOneByOneThoughConvoyDiesBeforeEachAnswer() throws Exception {
-        PromoteMetadata step = steps.apply("promote-zookeeper", PromoteMetadata.class);
+        PromoteMetadata step = steps.findStep("promote-zookeeper", PromoteMetadata.class);
         int leader = leader(step.leaving());
         List<Change> asked = new ArrayList<>();
         long session = brokersSession();
 
         try (ZnodeWriter writer = new ZnodeWriter(NEW_SERVERS, CHROOT)) {
-            List<String> evidence = rig.complete(new DyingHandlers(rig.links(), asked), step);
+            List<String> evidence = rig.completeStep(new DyingHandlers(rig.connections(), asked), step);
 
             assertThat(evidence).anyMatch(line -> line.contains("127.31.6.3:2181]"));
-            System.out.println("During the promotion: " + writer.report());
-            assertThat(writer.lost()).isEmpty();
-            assertThat(writer.acknowledged()).isGreaterThan(50);
+            System.out.println("During the promotion: " + writer.summary());
+            assertThat(writer.stopAndFindLost()).isEmpty();
+            assertThat(writer.acknowledgedCount()).isGreaterThan(50);
         }
 
         assertThat(asked).hasSize(3 + 3);
@@ -211,11 +211,11 @@ class ZooKeeperPromotionIT {
     /** Each of them asks for one reconfiguration, which is carried out, and never hears of it. */
     private static final class DyingHandlers implements StatelessHandler<PromoteMetadata> {
 
-        private final KafkaConnections links;
+        private final KafkaConnections connections;
         private final List<Change> asked;
 
-        DyingHandlers(KafkaConnections links, List<Change> asked) {
-            this.links = links;
+        DyingHandlers(KafkaConnections connections, List<Change> asked) {
+            this.connections = connections;
             this.asked = asked;
         }
 
@@ -227,7 +227,7 @@ class ZooKeeperPromotionIT {
         @Override
         public Outcome advance(PromoteMetadata step, StepContext context) {
             try {
-                return new PromoteMetadataHandler(links, this::carryOutAndDie).advance(step, context);
+                return new PromoteMetadataHandler(connections, this::carryOutAndDie).advance(step, context);
             } catch (Killed e) {
                 return Outcome.waiting("another Convoy starts", Duration.ZERO);
             }
@@ -249,25 +249,25 @@ class ZooKeeperPromotionIT {
     @Test
     @Order(4)
     void whoStillUsesAnOldServerIsNamedBeforeItStops() throws Exception {
-        PromoteMetadata step = steps.apply("promote-zookeeper", PromoteMetadata.class);
-        PromoteMetadataHandler handler = new PromoteMetadataHandler(rig.links());
+        PromoteMetadata step = steps.findStep("promote-zookeeper", PromoteMetadata.class);
+        PromoteMetadataHandler handler = new PromoteMetadataHandler(rig.connections());
         ZooKeeper straggler = new ZooKeeper(ensemble.endpoints().get(0).toString(), 15_000, event -> {});
         straggler.exists("/", false);
 
-        Outcome outcome = rig.until(handler, step, any -> true);
+        Outcome outcome = rig.pollUntil(handler, step, any -> true);
 
         straggler.close();
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                 .contains("127.0.0.1"));
-        rig.complete(handler, step);
+        rig.completeStep(handler, step);
     }
 
     @Test
     @Order(5)
     void oldServersFollowAsLongAsTheyRunAndAreNotTakenForGone() {
-        LeaveServers step = steps.apply("leave-zookeeper", LeaveServers.class);
+        LeaveServers step = steps.findStep("leave-zookeeper", LeaveServers.class);
 
-        Outcome outcome = rig.until(new LeaveServersHandler(), step, any -> true);
+        Outcome outcome = rig.pollUntil(new LeaveServersHandler(), step, any -> true);
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Waiting.class, waiting -> assertThat(
                         waiting.progress().detail())
@@ -282,9 +282,9 @@ class ZooKeeperPromotionIT {
     @Test
     @Order(6)
     void theClusterLivesOnWhenTheyHaveStopped() {
-        steps.retire("retire-zookeeper");
+        steps.retireNodes("retire-zookeeper");
 
-        rig.complete(new LeaveServersHandler(), steps.apply("leave-zookeeper", LeaveServers.class));
+        rig.completeStep(new LeaveServersHandler(), steps.findStep("leave-zookeeper", LeaveServers.class));
 
         TopicLoader.load(DESTINATION.bootstrapServers(), new TopicLoadSpec("after", 1, 1, ByteSize.parse("1MiB")));
         assertThat(TestLab.lab().directory().nodes().stream()

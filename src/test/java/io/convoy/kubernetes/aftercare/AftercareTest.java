@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.AwaitReaper;
@@ -30,12 +30,12 @@ class AftercareTest {
 
     private static final String POD = "127.83.9.2";
 
-    private final TestSides sides = new TestSides();
-    private final StepContext context = TestSides.context();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
+    private final StepContext context = InMemoryKubernetesClients.stepContext();
 
     @BeforeEach
     void arrive() {
-        sides.arrive(Map.of("telemetry", Map.of("prometheus", Map.of("enabled", true))), POD, "127.83.9.3");
+        sides.addTargetCluster(Map.of("telemetry", Map.of("prometheus", Map.of("enabled", true))), POD, "127.83.9.3");
     }
 
     @Test
@@ -64,20 +64,20 @@ class AftercareTest {
     }
 
     private void finish(ResourceKind kind, int job, String key, Object value) {
-        sides.put(
+        sides.putInTarget(
                 kind,
                 jobs().get(job).name(),
                 Map.of("status", Map.of("finishTime", "2026-01-01T00:00:00Z", key, value)));
     }
 
     private List<Resource> jobs() {
-        return sides.fresh.list(ResourceKind.MEDUSA_BACKUP_JOB, "orders");
+        return sides.target.list(ResourceKind.MEDUSA_BACKUP_JOB, "orders");
     }
 
     @ParameterizedTest
     @CsvSource({"'',Waiting", "Configuring,Waiting", "Running,Done"})
     void reaperIsWaitedFor(String progress, String outcome) {
-        sides.put(
+        sides.putInTarget(
                 ResourceKind.K8SSANDRA_CLUSTER,
                 "orders",
                 Map.of(
@@ -123,7 +123,7 @@ class AftercareTest {
 
     @Test
     void aReleaseIsCalledGoneOnlyWhereHelmsRecordsWereRead() {
-        sides.old.allow(permission -> permission.kind() != ResourceKind.SECRET);
+        sides.source.restrictPermissions(permission -> permission.kind() != ResourceKind.SECRET);
 
         assertThat(report("a")).contains("orders/a may be left");
     }
@@ -135,7 +135,7 @@ class AftercareTest {
 
     private void revision(String release, String status) {
         Map<String, String> labels = Map.of("owner", "helm", "name", release, "status", status);
-        sides.old.put(Map.of(
+        sides.source.putResource(Map.of(
                 "kind",
                 "Secret",
                 "metadata",

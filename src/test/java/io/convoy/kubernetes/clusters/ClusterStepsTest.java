@@ -9,11 +9,11 @@ import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.kubernetes.operators.OperatorPauseManager;
-import io.convoy.kubernetes.operators.TestPauses;
+import io.convoy.kubernetes.operators.InMemoryPauseLedger;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
 import io.convoy.plan.model.KubernetesStep.CopySecrets;
@@ -50,8 +50,8 @@ class ClusterStepsTest {
                             "datacenters",
                             List.of(Map.of("metadata", Map.of("name", "dc-new"), "size", 3)))));
 
-    private final TestSides sides = new TestSides();
-    private final StepContext context = TestSides.context();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
+    private final StepContext context = InMemoryKubernetesClients.stepContext();
 
     @Test
     void theNewClusterIsAppliedOnceAndFollowedUntilItsOperatorsSayReady() {
@@ -60,9 +60,9 @@ class ClusterStepsTest {
         ApplyCluster step = new ApplyCluster(MANIFEST, List.of());
 
         handler.advance(step, context, memory);
-        assertThat(sides.fresh.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS))
+        assertThat(sides.target.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS))
                 .isPresent();
-        sides.fresh.change(
+        sides.target.changeResource(
                 ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS, Map.of("status", Map.of("error", "secret not found")));
 
         assertThat(handler.advance(step, context, memory))
@@ -70,7 +70,7 @@ class ClusterStepsTest {
                                 waiting.progress().detail())
                         .contains("has not created it yet", "k8ssandra-operator says: secret not found"));
 
-        sides.fresh.put(Map.of(
+        sides.target.putResource(Map.of(
                 "kind",
                 "CassandraDatacenter",
                 "metadata",
@@ -93,56 +93,56 @@ class ClusterStepsTest {
     @Test
     void aSecretOfSomebodyElseStaysButTheSuperusersMustBeTheSame() {
         CopySecretsHandler handler = new CopySecretsHandler(sides);
-        sides.fresh.put(secret("orders-stores", Map.of("keystore", "b3RoZXI=")));
+        sides.target.putResource(secret("orders-stores", Map.of("keystore", "b3RoZXI=")));
 
         handler.advance(new CopySecrets("orders-superuser", List.of("orders-stores")), context);
 
         assertThat(data("orders-stores")).containsEntry("keystore", "b3RoZXI=");
         assertThat(data("orders-superuser")).containsKey("password");
 
-        sides.fresh.put(secret("orders-superuser", Map.of("password", "b3RoZXI=")));
+        sides.target.putResource(secret("orders-superuser", Map.of("password", "b3RoZXI=")));
         assertThat(handler.advance(new CopySecrets("orders-superuser", List.of()), context))
                 .isInstanceOf(Outcome.Blocked.class);
     }
 
     @Test
     void onlyCopiesAreDeleted() {
-        sides.fresh.put(secret("orders-stores", Map.of("keystore", "b3RoZXI=")));
+        sides.target.putResource(secret("orders-stores", Map.of("keystore", "b3RoZXI=")));
         new CopySecretsHandler(sides).advance(new CopySecrets("orders-superuser", List.of("orders-stores")), context);
 
         new DeleteSecretsHandler(sides)
                 .advance(new DeleteSecrets(List.of("orders-superuser", "orders-stores")), context);
 
-        assertThat(sides.fresh.find(ResourceKind.SECRET, ORDERS, "orders-superuser"))
+        assertThat(sides.target.find(ResourceKind.SECRET, ORDERS, "orders-superuser"))
                 .isEmpty();
-        assertThat(sides.fresh.find(ResourceKind.SECRET, ORDERS, "orders-stores"))
+        assertThat(sides.target.find(ResourceKind.SECRET, ORDERS, "orders-stores"))
                 .isPresent();
     }
 
     @Test
     void aDeletionWaitsForTheOperators() {
-        sides.fresh.put(MANIFEST);
-        sides.fresh.change(
+        sides.target.putResource(MANIFEST);
+        sides.target.changeResource(
                 ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS, Map.of("metadata", Map.of("finalizers", List.of("f"))));
         DeleteClusterHandler handler = new DeleteClusterHandler(sides);
 
         assertThat(handler.advance(new DeleteCluster(ORDERS), context)).isInstanceOf(Outcome.Waiting.class);
         assertThat(BegunDeletion.exists(context.notes(), context.step())).isTrue();
-        sides.fresh.remove(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
+        sides.target.forceRemove(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
 
         assertThat(handler.advance(new DeleteCluster(ORDERS), context)).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void theNewClusterForgetsTheOldDatacenters() {
-        sides.fresh.put(MANIFEST);
+        sides.target.putResource(MANIFEST);
         DetachClusterHandler handler = new DetachClusterHandler(sides);
 
         handler.advance(new DetachCluster(ORDERS), context);
 
         assertThat(handler.advance(new DetachCluster(ORDERS), context)).isInstanceOf(Outcome.Done.class);
         Resource cluster =
-                sides.fresh.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS).orElseThrow();
+                sides.target.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS).orElseThrow();
         assertThat(cluster.hasValueAt("spec", "externalDatacenters")).isFalse();
         assertThat(cluster.childAt("spec", "cassandra").listAt("datacenters")).hasSize(1);
     }
@@ -166,12 +166,12 @@ class ClusterStepsTest {
     @Test
     void volumesAreKeptAndDeletedAtTheEnd() {
         new KeepVolumesHandler(sides).advance(new KeepVolumes(List.of("dc-old"), true), context);
-        assertThat(sides.old
+        assertThat(sides.source
                         .find(ResourceKind.CASSANDRA_DATACENTER, ORDERS, "dc-old")
                         .orElseThrow()
                         .findAnnotation("cassandra.datastax.com/delete-pvc"))
                 .contains("false");
-        sides.old.put(Map.of(
+        sides.source.putResource(Map.of(
                 "kind",
                 "PersistentVolumeClaim",
                 "metadata",
@@ -182,16 +182,16 @@ class ClusterStepsTest {
                         ORDERS,
                         "labels",
                         Map.of("cassandra.datastax.com/datacenter", "dc-old"))));
-        ClearClusterHandler handler = new ClearClusterHandler(sides, new OperatorPauseManager(new TestPauses()));
+        ClearClusterHandler handler = new ClearClusterHandler(sides, new OperatorPauseManager(new InMemoryPauseLedger()));
         ClearCluster step = new ClearCluster(ORDERS, List.of("dc-old"));
 
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Waiting.class);
-        assertThat(sides.old.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0")).isPresent();
-        sides.old.remove(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
+        assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0")).isPresent();
+        sides.source.forceRemove(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
         handler.advance(step, context);
 
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Done.class);
-        assertThat(sides.old.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0")).isEmpty();
+        assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0")).isEmpty();
     }
 
     @Test
@@ -210,11 +210,11 @@ class ClusterStepsTest {
     }
 
     private Resource old() {
-        return sides.old.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS).orElseThrow();
+        return sides.source.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS).orElseThrow();
     }
 
     private Map<String, Object> data(String secret) {
-        return sides.fresh
+        return sides.target
                 .find(ResourceKind.SECRET, ORDERS, secret)
                 .orElseThrow()
                 .childAt("data")

@@ -10,7 +10,7 @@ import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class KubernetesDiscoveryTest {
     private static final Map<String, String> NEW =
             Map.of("kubeconfig", "file:/etc/convoy/kubeconfig", "context", "new");
 
-    private final TestSides sides = new TestSides();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
     private final KubernetesDiscovery discovery = new KubernetesDiscovery(sides);
 
     @Test
@@ -56,7 +56,7 @@ class KubernetesDiscoveryTest {
     @Test
     void whoMayNotSeeKafkaClustersFindsNone() throws IOException {
         put("strimzi-v1.yaml");
-        sides.fresh.allow(permission -> !permission.kind().group().equals("kafka.strimzi.io"));
+        sides.target.restrictPermissions(permission -> !permission.kind().group().equals("kafka.strimzi.io"));
 
         assertThatExceptionOfType(Refusal.class).isThrownBy(() -> discovery.discoverFleet(NEW));
     }
@@ -68,7 +68,7 @@ class KubernetesDiscoveryTest {
             while (documents.hasNext()) {
                 Resource document = new Resource(documents.next());
                 List<Resource> items = document.listAt("items");
-                (items.isEmpty() ? List.of(document) : items).forEach(item -> sides.fresh.put(item.tree()));
+                (items.isEmpty() ? List.of(document) : items).forEach(item -> sides.target.putResource(item.tree()));
             }
         }
     }

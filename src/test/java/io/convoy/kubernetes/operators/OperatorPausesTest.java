@@ -7,8 +7,8 @@ import io.convoy.base.RunId;
 import io.convoy.execution.lease.LeaseHolders;
 import io.convoy.execution.lease.LeaseReconciler;
 import io.convoy.execution.run.RunState;
-import io.convoy.kubernetes.client.TestKubernetes;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesApi;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.Operator;
 import java.util.Map;
@@ -24,17 +24,17 @@ class OperatorPausesTest {
 
     private final RunId first = new RunId(new UUID(0, 1));
     private final RunId second = new RunId(new UUID(0, 2));
-    private final TestKubernetes kubernetes = TestKubernetes.of("old-side.yaml");
-    private final TestPauses ledger = new TestPauses();
-    private final OperatorPauseManager pauses = new OperatorPauseManager(ledger);
+    private final InMemoryKubernetesApi kubernetes = InMemoryKubernetesApi.loadFrom("old-side.yaml");
+    private final InMemoryPauseLedger ledger = new InMemoryPauseLedger();
+    private final OperatorPauseManager pauseManager = new OperatorPauseManager(ledger);
 
     @Test
     void anOperatorGetsBackTheReplicasThatItHad() {
-        assertThat(pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
+        assertThat(pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
         assertThat(replicas()).isZero();
-        assertThat(pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isTrue();
+        assertThat(pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isTrue();
 
-        pauses.resumeOperator(kubernetes, OPERATOR, first);
+        pauseManager.resumeOperator(kubernetes, OPERATOR, first);
 
         assertThat(replicas()).isEqualTo(2);
         assertThat(ledger.listAllPauses()).isEmpty();
@@ -42,43 +42,43 @@ class OperatorPausesTest {
 
     @Test
     void itStaysPausedUntilTheLastRunThatNeedsItHasEnded() {
-        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
-        pauses.pauseOperator(kubernetes, OPERATOR, second, CLICKS);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, second, CLICKS);
 
-        assertThat(pauses.resumeOperator(kubernetes, OPERATOR, first).description()).contains("stays paused for clicks");
+        assertThat(pauseManager.resumeOperator(kubernetes, OPERATOR, first).description()).contains("stays paused for clicks");
         assertThat(replicas()).isZero();
 
-        pauses.resumeOperator(kubernetes, OPERATOR, second);
+        pauseManager.resumeOperator(kubernetes, OPERATOR, second);
         assertThat(replicas()).isEqualTo(2);
     }
 
     /** Convoy has died after it had written down what it was going to do, and before or after it did so. */
     @Test
     void whoeverGoesOnAfterACrashRemembersTheReplicas() {
-        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         scale(2);
 
-        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         assertThat(replicas()).isZero();
 
-        pauses.resumeOperator(kubernetes, OPERATOR, first);
-        pauses.resumeOperator(kubernetes, OPERATOR, first);
+        pauseManager.resumeOperator(kubernetes, OPERATOR, first);
+        pauseManager.resumeOperator(kubernetes, OPERATOR, first);
         assertThat(replicas()).isEqualTo(2);
     }
 
     @Test
     void whoeverScalesItUpMeanwhileIsOverruledAndToldOf() {
-        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         OperatorPause pause = ledger.listAllPauses().get(0);
-        assertThat(pauses.enforcePause(kubernetes, pause)).isEmpty();
+        assertThat(pauseManager.enforcePause(kubernetes, pause)).isEmpty();
 
         scale(1);
-        assertThat(pauses.enforcePause(kubernetes, pause))
+        assertThat(pauseManager.enforcePause(kubernetes, pause))
                 .hasValueSatisfying(words -> assertThat(words).contains("scaled to 1 replica"));
         assertThat(replicas()).isZero();
 
-        pauses.resumeOperator(kubernetes, OPERATOR, first);
-        assertThat(pauses.enforcePause(kubernetes, pause))
+        pauseManager.resumeOperator(kubernetes, OPERATOR, first);
+        assertThat(pauseManager.enforcePause(kubernetes, pause))
                 .as("nobody needs it any more")
                 .isEmpty();
         assertThat(replicas()).isEqualTo(2);
@@ -86,8 +86,8 @@ class OperatorPausesTest {
 
     @Test
     void theLeaseKeepsAnOperatorPausedForAnIdleRunAndRestoresItAfterTheRunHasEnded() {
-        OperatorPauseLeases leases = new OperatorPauseLeases(ledger, pauses, access -> kubernetes);
-        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        OperatorPauseLeases leases = new OperatorPauseLeases(ledger, pauseManager, access -> kubernetes);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         scale(1);
 
         reconcile(leases, new RunState.Running(0).paused("lunch"));
@@ -100,11 +100,11 @@ class OperatorPausesTest {
 
     private static void reconcile(OperatorPauseLeases leases, RunState state) {
         new LeaseReconciler(run -> Optional.of(new LeaseHolders.Holder(state, Optional.empty())))
-                .reconcile(leases, TestSides.orders());
+                .reconcile(leases, InMemoryKubernetesClients.orders());
     }
 
     private void scale(int replicas) {
-        kubernetes.change(
+        kubernetes.changeResource(
                 ResourceKind.DEPLOYMENT,
                 OPERATOR.namespace(),
                 OPERATOR.deployment(),
@@ -113,14 +113,14 @@ class OperatorPausesTest {
 
     @Test
     void itIsOnlyPausedWhenItsPodsAreGone() {
-        kubernetes.change(
+        kubernetes.changeResource(
                 ResourceKind.DEPLOYMENT,
                 OPERATOR.namespace(),
                 OPERATOR.deployment(),
                 Map.of("status", Map.of("replicas", 1)));
-        pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
+        pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
 
-        assertThat(pauses.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
+        assertThat(pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
     }
 
     private int replicas() {

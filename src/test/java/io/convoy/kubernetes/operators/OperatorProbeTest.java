@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.Gate;
@@ -23,13 +23,13 @@ class OperatorProbeTest {
     private static final ResumeOperators RESUME = new ResumeOperators(List.of(OPERATOR));
 
     private static final ChangePlan PLAN = RunRig.plan(
-            TestSides.orders().name(),
+            InMemoryKubernetesClients.orders().name(),
             List.of(
                     RunRig.step("pause", new PauseOperators(List.of(OPERATOR)), Undo.by(RESUME, "They run again.")),
                     RunRig.step("move", new Gate("move"), Undo.none("It stays.")),
                     RunRig.step("resume", RESUME, Undo.none("They run."))));
 
-    private final TestSides sides = new TestSides();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
     private final PausedOperatorProbe probe = new PausedOperatorProbe(sides);
 
     /** The operator of the old side has two replicas there. */
@@ -37,27 +37,27 @@ class OperatorProbeTest {
     void anOperatorThatRunsWhileItIsToBePausedIsToldOf() {
         assertThat(probe.supportsPlan(PLAN)).isTrue();
 
-        assertThat(probe.findDrift(TestSides.orders(), at(1, Direction.FORWARD)))
+        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(1, Direction.FORWARD)))
                 .singleElement()
                 .asString()
                 .isEqualTo("operator k8ssandra-operator/k8ssandra-operator is scaled to 2 replicas, expected zero until"
                         + " its cluster has moved (does Argo CD or Flux scale it?)");
 
-        sides.old.change(
+        sides.source.changeResource(
                 ResourceKind.DEPLOYMENT,
                 OPERATOR.namespace(),
                 OPERATOR.deployment(),
                 Map.of("spec", Map.of("replicas", 0)));
-        assertThat(probe.findDrift(TestSides.orders(), at(1, Direction.FORWARD)))
+        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(1, Direction.FORWARD)))
                 .isEmpty();
     }
 
     @Test
     void beforeItIsPausedAndWhenItIsScaledUpAgainItMayRun() {
-        assertThat(probe.findDrift(TestSides.orders(), at(0, Direction.FORWARD)))
+        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(0, Direction.FORWARD)))
                 .isEmpty();
-        assertThat(probe.findDrift(TestSides.orders(), at(0, Direction.BACK))).isEmpty();
-        assertThat(probe.findDrift(TestSides.orders(), at(2, Direction.FORWARD)))
+        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(0, Direction.BACK))).isEmpty();
+        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(2, Direction.FORWARD)))
                 .isEmpty();
     }
 

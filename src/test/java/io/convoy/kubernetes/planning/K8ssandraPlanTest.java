@@ -2,7 +2,7 @@ package io.convoy.kubernetes.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.ring.WrittenTopology;
+import io.convoy.cassandra.ring.TopologyYaml;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
@@ -36,7 +36,7 @@ class K8ssandraPlanTest {
 
     private static final Path FOLDER = Path.of("changeplans", "k8ssandra");
 
-    private static final ChangePlan PLAN = TestK8ssandraPlans.plan(WrittenTopology.read("demo-topology.yaml"));
+    private static final ChangePlan PLAN = TestK8ssandraPlans.plan(TopologyYaml.read("demo-topology.yaml"));
 
     @BeforeAll
     static void writeAnewWhenAsked() throws IOException {

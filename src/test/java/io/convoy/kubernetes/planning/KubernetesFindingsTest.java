@@ -4,7 +4,7 @@ import static java.util.Collections.singletonMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.Finding;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Shapes of clusters that people have: each is planned, or refused with the reason. */
 class KubernetesFindingsTest {
 
-    private final TestSides sides = new TestSides();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
 
     @Test
     void anOrdinaryClusterHasNoBlocker() {
@@ -51,17 +51,17 @@ class KubernetesFindingsTest {
     @Test
     void nodesOfAStandardRebuildKeepTheirOptionsAndCanResumeIt() {
         old(Map.of("cassandra", Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", List.of("-Da=b"))))));
-        KubernetesMigration move = new KubernetesMigration(
-                TestSides.orders("rebuild: standard,"), move(Resource.EMPTY).snapshot(), Resource.EMPTY);
+        KubernetesMigration migration = new KubernetesMigration(
+                InMemoryKubernetesClients.orders("rebuild: standard,"), move(Resource.EMPTY).snapshot(), Resource.EMPTY);
 
-        Resource datacenter = move.manifest()
+        Resource datacenter = migration.manifest()
                 .orElseThrow()
                 .listAt("spec", "cassandra", "datacenters")
                 .get(0);
 
         assertThat(datacenter.textsAt("config", "jvmOptions", "additionalOptions"))
                 .containsExactly("-Da=b", "-Dcassandra.reset_bootstrap_progress=false");
-        assertThat(KubernetesFindings.of(move))
+        assertThat(KubernetesFindings.of(migration))
                 .anyMatch(finding -> finding.message().contains("can miss rows"));
     }
 
@@ -74,7 +74,7 @@ class KubernetesFindingsTest {
 
     @Test
     void aMissingPermissionIsNamed() {
-        sides.old.allow(permission -> !permission.verb().equals("patch"));
+        sides.source.restrictPermissions(permission -> !permission.verb().equals("patch"));
 
         assertThat(blockers())
                 .anyMatch(text -> text.contains("patch cassandradatacenters.cassandra.datastax.com in orders")
@@ -83,8 +83,8 @@ class KubernetesFindingsTest {
 
     @Test
     void withoutAnyPermissionItSaysSoInsteadOfFailing() {
-        sides.old.allow(permission -> false);
-        sides.fresh.allow(permission -> false);
+        sides.source.restrictPermissions(permission -> false);
+        sides.target.restrictPermissions(permission -> false);
 
         assertThat(blockers()).anyMatch(text -> text.contains("get k8ssandraclusters.k8ssandra.io in orders"));
     }
@@ -113,7 +113,7 @@ class KubernetesFindingsTest {
 
     @Test
     void anOperatorThatReportsAnErrorIsNotPaused() {
-        sides.old.change(
+        sides.source.changeResource(
                 ResourceKind.K8SSANDRA_CLUSTER,
                 "orders",
                 "orders",
@@ -124,16 +124,16 @@ class KubernetesFindingsTest {
 
     @Test
     void aStorageClassThatTheNewSideLacksIsNamed() {
-        sides.fresh.remove(ResourceKind.STORAGE_CLASS, "", "gp3");
-        sides.fresh.put(Map.of("kind", "StorageClass", "metadata", Map.of("name", "premium")));
+        sides.target.forceRemove(ResourceKind.STORAGE_CLASS, "", "gp3");
+        sides.target.putResource(Map.of("kind", "StorageClass", "metadata", Map.of("name", "premium")));
 
         assertThat(blockers()).anyMatch(text -> text.contains("no storage class 'gp3', but premium"));
     }
 
     @Test
     void aTemplateReplacesWhatTheNewSideNeedsOtherwise() {
-        sides.fresh.remove(ResourceKind.STORAGE_CLASS, "", "gp3");
-        sides.fresh.put(Map.of("kind", "StorageClass", "metadata", Map.of("name", "premium")));
+        sides.target.forceRemove(ResourceKind.STORAGE_CLASS, "", "gp3");
+        sides.target.putResource(Map.of("kind", "StorageClass", "metadata", Map.of("name", "premium")));
         Resource template = new Resource(Map.of(
                 "spec",
                 Map.of(
@@ -144,10 +144,10 @@ class KubernetesFindingsTest {
                                 "storageConfig",
                                 Map.of("cassandraDataVolumeClaimSpec", Map.of("storageClassName", "premium"))))));
 
-        KubernetesMigration move = move(template);
+        KubernetesMigration migration = move(template);
 
-        assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(move))).isEmpty();
-        assertThat(move.manifestChanges())
+        assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(migration))).isEmpty();
+        assertThat(migration.manifestChanges())
                 .contains("cassandra.storageConfig.cassandraDataVolumeClaimSpec.storageClassName: gp3 → premium")
                 .anyMatch(change -> change.startsWith("reaper.autoScheduling"));
     }
@@ -185,7 +185,7 @@ class KubernetesFindingsTest {
 
     @Test
     void aClusterOfThatNameOnTheNewSideIsNobodysToOverwrite() {
-        sides.fresh.put(
+        sides.target.putResource(
                 Map.of("kind", "K8ssandraCluster", "metadata", Map.of("name", "orders", "namespace", "orders")));
 
         assertThat(blockers()).anyMatch(text -> text.contains("already a K8ssandraCluster of this name"));
@@ -193,7 +193,7 @@ class KubernetesFindingsTest {
 
     @Test
     void neighboursOfTheSameOperatorsAreNamed() {
-        sides.old.put(Map.of("kind", "K8ssandraCluster", "metadata", Map.of("name", "clicks", "namespace", "clicks")));
+        sides.source.putResource(Map.of("kind", "K8ssandraCluster", "metadata", Map.of("name", "clicks", "namespace", "clicks")));
 
         assertThat(findings())
                 .anyMatch(finding -> finding.severity() == Severity.WARNING
@@ -202,12 +202,12 @@ class KubernetesFindingsTest {
 
     @Test
     void whoeverKeepsResourcesAsARepositoryHasThemIsNamed() {
-        sides.old.change(
+        sides.source.changeResource(
                 ResourceKind.DEPLOYMENT,
                 "k8ssandra-operator",
                 "k8ssandra-operator",
                 Map.of("metadata", Map.of("labels", Map.of("kustomize.toolkit.fluxcd.io/name", "infra"))));
-        sides.old.change(
+        sides.source.changeResource(
                 ResourceKind.K8SSANDRA_CLUSTER,
                 "orders",
                 "orders",
@@ -233,7 +233,7 @@ class KubernetesFindingsTest {
     }
 
     private void old(Map<String, Object> spec) {
-        sides.old.change(ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders", Map.of("spec", spec));
+        sides.source.changeResource(ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders", Map.of("spec", spec));
     }
 
     private List<String> blockers() {
@@ -249,6 +249,6 @@ class KubernetesFindingsTest {
 
     private KubernetesMigration move(Resource template) {
         return new KubernetesMigration(
-                TestSides.orders(), Optional.of(new KubernetesStateReader(sides).readSnapshot(TestSides.orders())), template);
+                InMemoryKubernetesClients.orders(), Optional.of(new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders())), template);
     }
 }

@@ -18,14 +18,14 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.LiveSides;
+import io.convoy.kubernetes.client.RealKubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.SecretScenarios;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.operators.OperatorPauseManager;
-import io.convoy.kubernetes.operators.TestPauses;
+import io.convoy.kubernetes.operators.InMemoryPauseLedger;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
@@ -71,7 +71,7 @@ class RealKubernetesIT {
     private static final Operator OPERATOR = new Operator("k8ssandra-operator", "k8ssandra-operator");
 
     private static KubernetesLab lab;
-    private static KubernetesClients clusters;
+    private static KubernetesClients kubernetesClients;
     private static Cluster orders;
 
     @BeforeAll
@@ -79,7 +79,7 @@ class RealKubernetesIT {
         lab = KubernetesLab.start(Path.of("target", "kubernetes-resources"));
         fill(lab.oldCluster().api(), "old-side.yaml");
         fill(lab.newCluster().api(), "new-side.yaml");
-        clusters = LiveSides.allowed(lab.kubeconfig());
+        kubernetesClients = RealKubernetesClients.createAllowing(lab.kubeconfig());
         String inventory = Files.readString(Path.of("inventory", "k8ssandra.yaml"))
                 .replace("/etc/convoy/kubeconfig", lab.kubeconfig().toString());
         orders = new InventoryReader(ByteSize.parse("1MiB"))
@@ -137,12 +137,12 @@ class RealKubernetesIT {
 
     @Test
     void bothSidesAreReadAndTheNewClusterIsAcceptedByItsDefinition() {
-        KubernetesSnapshot view = new KubernetesStateReader(clusters).readSnapshot(orders);
-        KubernetesMigration move = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
+        KubernetesSnapshot view = new KubernetesStateReader(kubernetesClients).readSnapshot(orders);
+        KubernetesMigration migration = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
 
-        assertThat(KubernetesFindings.of(move)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
-        KubernetesSides.KubernetesSide fresh = KubernetesSides.of(orders, clusters).target();
-        Resource manifest = move.manifest().orElseThrow();
+        assertThat(KubernetesFindings.of(migration)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
+        KubernetesSides.KubernetesSide fresh = KubernetesSides.of(orders, kubernetesClients).target();
+        Resource manifest = migration.manifest().orElseThrow();
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
 
@@ -178,7 +178,7 @@ class RealKubernetesIT {
                 Map.of("cassandra", Map.of("datacenters", "none"))));
 
         assertThatExceptionOfType(KubernetesException.class)
-                .isThrownBy(() -> KubernetesSides.of(orders, clusters)
+                .isThrownBy(() -> KubernetesSides.of(orders, kubernetesClients)
                         .target()
                         .api()
                         .apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, wrong))
@@ -197,20 +197,20 @@ class RealKubernetesIT {
 
     @Test
     void anOperatorIsScaledToZeroAndBack() {
-        KubernetesApi old = KubernetesSides.of(orders, clusters).source().api();
-        OperatorPauseManager pauses = new OperatorPauseManager(new TestPauses());
+        KubernetesApi old = KubernetesSides.of(orders, kubernetesClients).source().api();
+        OperatorPauseManager pauseManager = new OperatorPauseManager(new InMemoryPauseLedger());
         RunId run = new RunId(new UUID(1, 2));
 
-        pauses.pauseOperator(old, OPERATOR, run, orders.name());
-        assertThat(pauses.pauseOperator(old, OPERATOR, run, orders.name()).isComplete()).isTrue();
+        pauseManager.pauseOperator(old, OPERATOR, run, orders.name());
+        assertThat(pauseManager.pauseOperator(old, OPERATOR, run, orders.name()).isComplete()).isTrue();
 
-        assertThat(pauses.resumeOperator(old, OPERATOR, run).description()).contains("has 2 replicas again");
+        assertThat(pauseManager.resumeOperator(old, OPERATOR, run).description()).contains("has 2 replicas again");
     }
 
     @Test
     void aStepWaitsForAnApiServerThatIsAwayAndGoesOnWhenItIsBack() {
         Supplier<Outcome> step = () -> ApiErrorPolicy.runPoll(() -> Outcome.done(
-                KubernetesSides.of(orders, clusters).source().findCluster().orElseThrow().name()));
+                KubernetesSides.of(orders, kubernetesClients).source().findCluster().orElseThrow().name()));
 
         lab.oldCluster().stop();
         Outcome meanwhile = step.get();
@@ -241,7 +241,7 @@ class RealKubernetesIT {
         String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: orders}, spec: {nodeName: lab,"
                 + " containers: [{name: a, image: a}]}, status: {podIP: 127.0.0.1}}";
         apply(lab.newCluster().api(), new YAMLMapper().readValue(pod, ObjectNode.class));
-        KubernetesApi api = KubernetesSides.of(orders, clusters).target().api();
+        KubernetesApi api = KubernetesSides.of(orders, kubernetesClients).target().api();
         byte[] bytes = new byte[20_000];
         new Random(1).nextBytes(bytes);
 
@@ -257,7 +257,7 @@ class RealKubernetesIT {
                 assertThat(near.getInputStream().readNBytes(bytes.length)).isEqualTo(bytes);
 
                 near.close();
-                await().atMost(Duration.ofMinutes(1)).until(() -> kubelet.open() == 0);
+                await().atMost(Duration.ofMinutes(1)).until(() -> kubelet.openConnections() == 0);
             }
         }
     }
@@ -266,6 +266,6 @@ class RealKubernetesIT {
         String token = lab.oldCluster().issueToken("orders", "mover", life);
         Files.writeString(lab.kubeconfig(), kubeconfig.replaceFirst("token: \"[^\"]*", "token: \"" + token));
         return ApiErrorPolicy.runPoll(
-                () -> Outcome.done(KubernetesSides.of(orders, clusters).source().api().version()));
+                () -> Outcome.done(KubernetesSides.of(orders, kubernetesClients).source().api().version()));
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.kubernetes.client.RbacPermission;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
@@ -23,13 +23,13 @@ class RolesTest {
 
     @Test
     void withTheRolesNothingIsMissing() throws IOException {
-        TestSides sides = new TestSides();
+        InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
         List<Resource> old = roles("old.yaml");
         List<Resource> fresh = roles("new.yaml");
-        sides.old.allow(permission -> allow(old, permission));
-        sides.fresh.allow(permission -> allow(fresh, permission));
+        sides.source.restrictPermissions(permission -> allow(old, permission));
+        sides.target.restrictPermissions(permission -> allow(fresh, permission));
 
-        KubernetesSnapshot view = new KubernetesStateReader(sides).readSnapshot(TestSides.orders());
+        KubernetesSnapshot view = new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders());
 
         assertThat(view.source().missingPermissions()).isEmpty();
         assertThat(view.target().missingPermissions()).isEmpty();
@@ -49,10 +49,10 @@ class RolesTest {
 
     @Test
     void nobodyNeedsTasksWhereConvoyRebuilds() {
-        TestSides sides = new TestSides();
-        sides.fresh.allow(permission -> permission.kind() != ResourceKind.CASSANDRA_TASK);
+        InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
+        sides.target.restrictPermissions(permission -> permission.kind() != ResourceKind.CASSANDRA_TASK);
 
-        assertThat(new KubernetesStateReader(sides).readSnapshot(TestSides.orders()).target().missingPermissions())
+        assertThat(new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders()).target().missingPermissions())
                 .isEmpty();
     }
 

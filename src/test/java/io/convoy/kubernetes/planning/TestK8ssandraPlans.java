@@ -4,7 +4,7 @@ import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.ChangePlan;
 import java.util.Optional;
@@ -15,10 +15,10 @@ public final class TestK8ssandraPlans {
     private TestK8ssandraPlans() {}
 
     public static ChangePlan plan(Topology ring) {
-        Cluster orders = TestSides.orders();
-        KubernetesSnapshot view = new KubernetesStateReader(new TestSides()).readSnapshot(orders);
-        KubernetesMigration move = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
+        Cluster orders = InMemoryKubernetesClients.orders();
+        KubernetesSnapshot snapshot = new KubernetesStateReader(new InMemoryKubernetesClients()).readSnapshot(orders);
+        KubernetesMigration migration = new KubernetesMigration(orders, Optional.of(snapshot), Resource.EMPTY);
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
-                .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(move));
+                .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(migration));
     }
 }

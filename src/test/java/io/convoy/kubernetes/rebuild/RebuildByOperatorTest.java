@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
@@ -21,13 +21,13 @@ class RebuildByOperatorTest {
 
     private static final String TASK = "dc-new-rebuild";
 
-    private final TestSides sides = new TestSides();
-    private final StepContext context = TestSides.context();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
+    private final StepContext context = InMemoryKubernetesClients.stepContext();
     private final StepMemory<RebuildByOperatorHandler.FailedTask> memory = new StepMemory<>(Optional.empty());
 
     @BeforeEach
     void arrive() {
-        sides.arrive(Map.of(), "127.1.2.1", "127.1.2.2");
+        sides.addTargetCluster(Map.of(), "127.1.2.1", "127.1.2.2");
     }
 
     @Test
@@ -85,7 +85,7 @@ class RebuildByOperatorTest {
     }
 
     private void ended(String source, Map<String, ?> status) {
-        sides.put(
+        sides.putInTarget(
                 ResourceKind.CASSANDRA_TASK,
                 TASK,
                 Map.of(
@@ -93,7 +93,7 @@ class RebuildByOperatorTest {
                         status,
                         "spec",
                         Map.of("jobs", List.of(Map.of("args", Map.of("source_datacenter", source))))));
-        sides.put(
+        sides.putInTarget(
                 ResourceKind.CASSANDRA_TASK, TASK, Map.of("status", Map.of("completionTime", "2026-01-01T00:00:00Z")));
     }
 
@@ -103,10 +103,10 @@ class RebuildByOperatorTest {
     }
 
     private List<Resource> tasks() {
-        return sides.fresh.list(ResourceKind.CASSANDRA_TASK, "orders");
+        return sides.target.list(ResourceKind.CASSANDRA_TASK, "orders");
     }
 
     private Resource cluster() {
-        return sides.fresh.list(ResourceKind.K8SSANDRA_CLUSTER, "orders").get(0);
+        return sides.target.list(ResourceKind.K8SSANDRA_CLUSTER, "orders").get(0);
     }
 }

@@ -10,7 +10,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.keys.TestStores;
-import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.RebuildPods;
 import java.io.IOException;
@@ -38,8 +38,8 @@ class RebuildPodsTest {
 
     private static TestStores stores;
 
-    private final TestSides sides = new TestSides();
-    private final StepContext context = TestSides.context();
+    private final InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
+    private final StepContext context = InMemoryKubernetesClients.stepContext();
     private final StepMemory<RebuildPodsHandler.PodJobs> memory = new StepMemory<>(Optional.empty());
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile String job = "{\"status\": \"WAITING\"}";
@@ -47,14 +47,14 @@ class RebuildPodsTest {
 
     @BeforeAll
     static void makeKeys(@TempDir Path folder) {
-        stores = new TestStores(folder).make("pods", List.of("127.0.0.9")).make("operator", List.of("127.0.0.9"));
+        stores = new TestStores(folder).createSelfSigned("pods", List.of("127.0.0.9")).createSelfSigned("operator", List.of("127.0.0.9"));
     }
 
     @BeforeEach
     void serve() throws IOException {
-        sides.arrive(Map.of("managementApiAuth", Map.of("manual", Map.of("clientSecretName", "client"))), POD);
+        sides.addTargetCluster(Map.of("managementApiAuth", Map.of("manual", Map.of("clientSecretName", "client"))), POD);
         server = HttpsServer.create(new InetSocketAddress(POD, 8080), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(stores.context("pods", "operator")) {
+        server.setHttpsConfigurator(new HttpsConfigurator(stores.sslContext("pods", "operator")) {
             @Override
             public void configure(HttpsParameters parameters) {
                 SSLParameters mutual = getSSLContext().getDefaultSSLParameters();
@@ -84,7 +84,7 @@ class RebuildPodsTest {
 
     @Test
     void aPodIsAskedAgainOnlyWhenItHasForgottenItsJobOrFailed() throws GeneralSecurityException {
-        sides.put(ResourceKind.SECRET, "client", Map.of("data", stores.secret("operator", "pods")));
+        sides.putInTarget(ResourceKind.SECRET, "client", Map.of("data", stores.kubernetesSecretData("operator", "pods")));
         look();
         look();
         assertThat(asked).containsExactly("POST src_dc=dc+old");
@@ -104,7 +104,7 @@ class RebuildPodsTest {
     @ParameterizedTest
     @CsvSource({"operator,operator", "pods,pods"})
     void nothingIsAskedUnlessBothBelieveEachOther(String shown, String believed) throws GeneralSecurityException {
-        sides.put(ResourceKind.SECRET, "client", Map.of("data", stores.secret(shown, believed)));
+        sides.putInTarget(ResourceKind.SECRET, "client", Map.of("data", stores.kubernetesSecretData(shown, believed)));
 
         assertThat(look().toString()).contains(POD + ":8080 does not answer");
         assertThat(asked).isEmpty();
@@ -112,7 +112,7 @@ class RebuildPodsTest {
 
     @Test
     void aSecretWithoutKeysIsNamed() {
-        sides.put(ResourceKind.SECRET, "client", Map.of());
+        sides.putInTarget(ResourceKind.SECRET, "client", Map.of());
 
         assertThat(look().toString()).startsWith("Blocked").contains("The secret client needs ca.crt");
     }

@@ -24,7 +24,7 @@ class CassandraWitnessTrial {
 
     @AfterAll
     static void leaveTheClusterAsItWas() {
-        try (CqlSession session = TestLab.operator().connect(Duration.ofSeconds(30))) {
+        try (CqlSession session = TestLab.operatorClientConfig().connect(Duration.ofSeconds(30))) {
             for (String keyspace : List.of(CassandraWitness.KEYSPACE, TableDropper.KEYSPACE, "shop_1", "shop_2")) {
                 session.execute("DROP KEYSPACE IF EXISTS " + keyspace);
             }
@@ -34,15 +34,15 @@ class CassandraWitnessTrial {
     @Test
     void noAcknowledgedRowIsLostWhileANodeIsRestarted() {
         LabCluster source = TestLab.source();
-        CassandraWitness.createSchema(TestLab.operator(), Map.of("dc_old", 3));
+        CassandraWitness.createSchema(TestLab.operatorClientConfig(), Map.of("dc_old", 3));
 
-        try (CassandraWitness witness = CassandraWitness.start(TestLab.application(), 100)) {
+        try (CassandraWitness witness = CassandraWitness.start(TestLab.applicationClientConfig(), 100)) {
             await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledgedCount() > 300);
             witness.beginPhase("restart of a node");
             source.requireNode("dc-old-2").stop();
             source.startNode(source.requireNode("dc-old-2"));
             witness.beginPhase("after a client cutover");
-            witness.cutOver(TestLab.application().withDatacenter(List.of("127.11.1.3"), "dc_old"));
+            witness.cutOver(TestLab.applicationClientConfig().withDatacenter(List.of("127.11.1.3"), "dc_old"));
             long atCutover = witness.acknowledgedCount();
             await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledgedCount() > atCutover + 300);
             WitnessReport report = witness.stopAndReport(source.addresses());
@@ -65,13 +65,13 @@ class CassandraWitnessTrial {
     @Test
     void theTableDropperAsksFirstAndIsStoppedByAGuardrailOnly() throws Exception {
         TestLab.source();
-        TableDropper.createSchema(TestLab.operator(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, "dc_old", 3));
+        TableDropper.createSchema(TestLab.operatorClientConfig(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, "dc_old", 3));
         AtomicBoolean allowed = new AtomicBoolean();
         AtomicInteger returned = new AtomicInteger();
         SchemaPermitSource permission =
                 (keyspace, table) -> allowed.get() ? Optional.of(returned::incrementAndGet) : Optional.empty();
 
-        try (TableDropper dropper = TableDropper.start(TestLab.application(), permission, Duration.ofMillis(200))) {
+        try (TableDropper dropper = TableDropper.start(TestLab.applicationClientConfig(), permission, Duration.ofMillis(200))) {
             await().atMost(Duration.ofMinutes(1)).until(() -> dropper.report().deferred() > 1);
             assertThat(dropper.report().done()).isZero();
             allowed.set(true);
@@ -93,7 +93,7 @@ class CassandraWitnessTrial {
         TestLab.source();
         List<LoadProgress> heard = new CopyOnWriteArrayList<>();
 
-        DataLoader.load(TestLab.operator(), DataLoadSpec.of("shop", 2, "dc_old", ByteSize.parse("24MiB")), heard::add);
+        DataLoader.load(TestLab.operatorClientConfig(), DataLoadSpec.of("shop", 2, "dc_old", ByteSize.parse("24MiB")), heard::add);
 
         assertThat(heard).last().satisfies(last -> {
             assertThat(last.percent()).isEqualTo(100);
@@ -103,7 +103,7 @@ class CassandraWitnessTrial {
 
     private static void setDropGuardrail(boolean dropsAllowed) {
         for (LabNode node : TestLab.source().nodes()) {
-            TestJmx.set(node.address(), "Guardrails", "DropTruncateTableEnabled", dropsAllowed);
+            TestJmx.setAttribute(node.address(), "Guardrails", "DropTruncateTableEnabled", dropsAllowed);
         }
     }
 }

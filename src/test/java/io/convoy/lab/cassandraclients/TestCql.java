@@ -8,7 +8,7 @@ public final class TestCql {
     private TestCql() {}
 
     /** Opens a session whose request timeout is long enough for schema changes. */
-    public static CqlSession open(CqlClientConfig route) {
-        return route.connect(CqlClientConfig.SCHEMA_TIMEOUT);
+    public static CqlSession openSession(CqlClientConfig clientConfig) {
+        return clientConfig.connect(CqlClientConfig.SCHEMA_TIMEOUT);
     }
 }

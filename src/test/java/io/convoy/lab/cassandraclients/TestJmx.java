@@ -19,13 +19,13 @@ public final class TestJmx {
     /** Limits what the given nodes stream to other datacenters, in MiB/s. A value of 0 removes the limit. */
     public static void throttleStreams(List<String> addresses, int mebibytesPerSecond) {
         for (String address : addresses) {
-            set(address, "StorageService", "InterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
-            set(address, "StorageService", "EntireSSTableInterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
+            setAttribute(address, "StorageService", "InterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
+            setAttribute(address, "StorageService", "EntireSSTableInterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
         }
     }
 
     /** Calls an operation of the storage service that takes no arguments. */
-    public static void invoke(String address, String operation) {
+    public static void invokeOperation(String address, String operation) {
         try (RMIConnector connector = connect(address)) {
             connector
                     .getMBeanServerConnection()
@@ -44,7 +44,7 @@ public final class TestJmx {
         return connector;
     }
 
-    public static void set(String address, String type, String attribute, Object value) {
+    public static void setAttribute(String address, String type, String attribute, Object value) {
         try (RMIConnector connector = connect(address)) {
             connector
                     .getMBeanServerConnection()

@@ -26,7 +26,7 @@ class KafkaWitnessIT {
 
     @AfterAll
     static void end() {
-        TestKafka.discard();
+        TestKafka.deleteNodes();
     }
 
     @Test
@@ -54,7 +54,7 @@ class KafkaWitnessIT {
     void aBrokerListensOnItsOwnAddressOnly() throws Exception {
         LabNode first = TestKafka.source().requireNode("dc-old-1");
 
-        assertThat(ListeningSockets.of(first.pid().orElseThrow()))
+        assertThat(ListeningSockets.listFor(first.pid().orElseThrow()))
                 .containsExactlyInAnyOrder("127.21.1.1:9092", "127.21.1.1:9093", "127.21.1.1:7199");
     }
 

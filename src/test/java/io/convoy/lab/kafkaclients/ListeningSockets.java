@@ -14,20 +14,20 @@ public final class ListeningSockets {
     private ListeningSockets() {}
 
     /** Returns the process's listening sockets as {@code address:port}. An IPv6 address stays in hexadecimal digits. */
-    public static List<String> of(long pid) throws IOException {
-        Set<String> own;
+    public static List<String> listFor(long pid) throws IOException {
+        Set<String> openFiles;
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {
-            own = descriptors.map(ListeningSockets::target).collect(Collectors.toSet());
+            openFiles = descriptors.map(ListeningSockets::readLinkTarget).collect(Collectors.toSet());
         }
         return Stream.of("/proc/net/tcp", "/proc/net/tcp6")
-                .flatMap(ListeningSockets::table)
+                .flatMap(ListeningSockets::readSocketTable)
                 .map(line -> line.strip().split("\\s+", -1))
-                .filter(columns -> columns[3].equals("0A") && own.contains("socket:[" + columns[9] + "]"))
-                .map(columns -> readable(columns[1]))
+                .filter(columns -> columns[3].equals("0A") && openFiles.contains("socket:[" + columns[9] + "]"))
+                .map(columns -> formatAddress(columns[1]))
                 .toList();
     }
 
-    private static Stream<String> table(String file) {
+    private static Stream<String> readSocketTable(String file) {
         try {
             return Files.readAllLines(Path.of(file)).stream().skip(1);
         } catch (IOException e) {
@@ -35,7 +35,7 @@ public final class ListeningSockets {
         }
     }
 
-    private static String target(Path descriptor) {
+    private static String readLinkTarget(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString();
         } catch (IOException e) {
@@ -43,13 +43,13 @@ public final class ListeningSockets {
         }
     }
 
-    private static String readable(String local) {
-        String[] parts = local.split(":", -1);
+    private static String formatAddress(String hexAddress) {
+        String[] parts = hexAddress.split(":", -1);
         int port = Integer.parseInt(parts[1], 16);
         if (parts[0].length() != 8) {
             return parts[0] + ":" + port;
         }
-        long word = Long.parseLong(parts[0], 16);
-        return "%d.%d.%d.%d:%d".formatted(word & 255, word >> 8 & 255, word >> 16 & 255, word >> 24, port);
+        long addressBits = Long.parseLong(parts[0], 16);
+        return "%d.%d.%d.%d:%d".formatted(addressBits & 255, addressBits >> 8 & 255, addressBits >> 16 & 255, addressBits >> 24, port);
     }
 }

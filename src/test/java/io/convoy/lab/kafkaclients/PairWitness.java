@@ -19,13 +19,13 @@ public final class PairWitness implements AutoCloseable {
     public static final String TOPIC = KafkaWitness.TOPIC;
     public static final String GROUP = KafkaWitness.GROUP;
 
-    private static final Duration LAST_DELIVERY_LIMIT = Duration.ofMinutes(5);
+    private static final Duration FINAL_DELIVERY_TIMEOUT = Duration.ofMinutes(5);
 
     private final ErrorTally errors = new ErrorTally();
     private final int partitions;
     private final WitnessProducer producer;
     private final List<WitnessConsumer> consumers = new ArrayList<>();
-    private boolean stopped;
+    private boolean isStopped;
 
     /**
      * The witness's counts after a migration.
@@ -60,118 +60,118 @@ public final class PairWitness implements AutoCloseable {
         }
     }
 
-    private PairWitness(LabKafkaClientFactory route, int perSecond) {
-        this.partitions = NumberedTopicReader.countPartitions(route, TOPIC);
-        this.producer = new WitnessProducer(route, partitions, perSecond, errors);
-        readToo(route);
+    private PairWitness(LabKafkaClientFactory clientFactory, int recordsPerSecond) {
+        this.partitions = NumberedTopicReader.countPartitions(clientFactory, TOPIC);
+        this.producer = new WitnessProducer(clientFactory, partitions, recordsPerSecond, errors);
+        addConsumer(clientFactory);
         producer.start();
     }
 
-    public static PairWitness start(String bootstrapServers, int perSecond) {
-        return new PairWitness(new LabKafkaClientFactory(bootstrapServers), perSecond);
+    public static PairWitness start(String bootstrapServers, int recordsPerSecond) {
+        return new PairWitness(new LabKafkaClientFactory(bootstrapServers), recordsPerSecond);
     }
 
     /** Adds a member of the consumer group in the given cluster. */
-    public void readToo(String bootstrapServers) {
-        readToo(new LabKafkaClientFactory(bootstrapServers));
+    public void addConsumer(String bootstrapServers) {
+        addConsumer(new LabKafkaClientFactory(bootstrapServers));
     }
 
-    private void readToo(LabKafkaClientFactory route) {
-        WitnessConsumer consumer = new WitnessConsumer(route, partitions, errors);
+    private void addConsumer(LabKafkaClientFactory clientFactory) {
+        WitnessConsumer consumer = new WitnessConsumer(clientFactory, partitions, errors);
         consumers.add(consumer);
         consumer.start();
     }
 
     /** Waits for outstanding acknowledgements, and then produces to the given cluster. */
-    public void sendTo(String bootstrapServers) {
+    public void switchProducerTo(String bootstrapServers) {
         producer.restart(new LabKafkaClientFactory(bootstrapServers));
     }
 
     /** Makes the consumer in the first cluster commit its offsets and leave the group. */
-    public void leaveFirst() {
+    public void stopFirstConsumer() {
         consumers.get(0).stop();
     }
 
-    public long acknowledged() {
+    public long acknowledgedCount() {
         return producer.acknowledgedCount();
     }
 
     public synchronized void stop() {
-        if (stopped) {
+        if (isStopped) {
             return;
         }
-        stopped = true;
+        isStopped = true;
         producer.stop();
-        LabWaits.waitUntil(LAST_DELIVERY_LIMIT, () -> undelivered() == 0);
+        LabWaits.waitUntil(FINAL_DELIVERY_TIMEOUT, () -> countUndelivered() == 0);
         consumers.forEach(WitnessConsumer::stop);
     }
 
-    private long undelivered() {
-        return missing(consumers.stream().map(WitnessConsumer::delivered).toList());
+    private long countUndelivered() {
+        return countMissing(consumers.stream().map(WitnessConsumer::delivered).toList());
     }
 
-    private long missing(List<ReceivedRecords> arrivals) {
-        return unseen(arrivals).stream().mapToLong(BitSet::cardinality).sum();
+    private long countMissing(List<ReceivedRecords> receivedRecords) {
+        return findMissing(receivedRecords).stream().mapToLong(BitSet::cardinality).sum();
     }
 
     /** Returns, for each partition, the acknowledged record numbers that none of the given readers received. */
-    private List<BitSet> unseen(List<ReceivedRecords> arrivals) {
-        List<BitSet> left = producer.acknowledgedByPartition();
-        for (ReceivedRecords some : arrivals) {
-            List<BitSet> present = some.findPresent(left);
-            for (int partition = 0; partition < left.size(); partition++) {
-                left.get(partition).andNot(present.get(partition));
+    private List<BitSet> findMissing(List<ReceivedRecords> receivedRecords) {
+        List<BitSet> missingNumbers = producer.acknowledgedByPartition();
+        for (ReceivedRecords received : receivedRecords) {
+            List<BitSet> presentNumbers = received.findPresent(missingNumbers);
+            for (int partition = 0; partition < missingNumbers.size(); partition++) {
+                missingNumbers.get(partition).andNot(presentNumbers.get(partition));
             }
         }
-        return left;
+        return missingNumbers;
     }
 
     /** Describes the acknowledged records that the topics lack, to help diagnose a failure. */
-    public String lacking(List<Holding> topics) {
-        return unseen(topics.stream().map(topic -> topic.arrivals).toList()).toString();
+    public String describeMissing(List<TopicContents> topics) {
+        return findMissing(topics.stream().map(topic -> topic.receivedRecords).toList()).toString();
     }
 
     /** Reads the whole topic now, for a cluster that is about to be deleted. */
-    public Holding holding(String bootstrapServers) {
-        return new Holding(NumberedTopicReader.readAll(new LabKafkaClientFactory(bootstrapServers), TOPIC));
+    public TopicContents readTopic(String bootstrapServers) {
+        return new TopicContents(NumberedTopicReader.readAll(new LabKafkaClientFactory(bootstrapServers), TOPIC));
     }
 
     /** Reads the whole topic now, without the records of aborted transactions. */
-    public Holding holdingCommitted(String bootstrapServers) {
-        return new Holding(NumberedTopicReader.readCommitted(new LabKafkaClientFactory(bootstrapServers), TOPIC));
+    public TopicContents readCommitted(String bootstrapServers) {
+        return new TopicContents(NumberedTopicReader.readCommitted(new LabKafkaClientFactory(bootstrapServers), TOPIC));
     }
 
     /** A topic's records at one moment. */
-    public static final class Holding {
+    public static final class TopicContents {
 
-        private final ReceivedRecords arrivals;
+        private final ReceivedRecords receivedRecords;
 
-        private Holding(ReceivedRecords arrivals) {
-            this.arrivals = arrivals;
+        private TopicContents(ReceivedRecords receivedRecords) {
+            this.receivedRecords = receivedRecords;
         }
 
-        public long records() {
-            return arrivals.count();
+        public long recordCount() {
+            return receivedRecords.count();
         }
     }
 
     /** Stops the witness, and compares what it sent with what the topics hold. */
-    public Report report(List<Holding> topics) {
+    public Report stopAndReport(List<TopicContents> topics) {
         stop();
-        List<ReceivedRecords> kept = topics.stream().map(topic -> topic.arrivals).toList();
-        List<ReceivedRecords> delivered =
+        List<ReceivedRecords> storedRecords = topics.stream().map(topic -> topic.receivedRecords).toList();
+        List<ReceivedRecords> deliveredRecords =
                 consumers.stream().map(WitnessConsumer::delivered).toList();
         long acknowledged = producer.acknowledgedCount();
-        long lost = missing(kept);
-        long undelivered = missing(delivered);
+        long lost = countMissing(storedRecords);
+        long undelivered = countMissing(deliveredRecords);
         return new Report(
                 acknowledged,
                 lost,
                 undelivered,
-                kept.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - lost),
-                delivered.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - undelivered),
-                kept.stream().mapToLong(ReceivedRecords::outOfOrder).sum()
-                        + delivered.stream().mapToLong(ReceivedRecords::outOfOrder).sum(),
+                storedRecords.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - lost),
+                deliveredRecords.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - undelivered),
+                storedRecords.stream().mapToLong(ReceivedRecords::outOfOrder).sum()
+                        + deliveredRecords.stream().mapToLong(ReceivedRecords::outOfOrder).sum(),
                 errors.count());
     }
 

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The final assertion on the witness's records, which every Kafka migration test must pass. */
 public final class WitnessedRecords {
 
-    private static final int ENOUGH = 1_000;
+    private static final int MIN_RECORDS = 1_000;
 
     private WitnessedRecords() {}
 
     /** Stops the witness, and asserts that it wrote enough records and that none was lost, duplicated or reordered. */
-    public static void areFlawless(KafkaWitness witness) {
+    public static void assertFlawless(KafkaWitness witness) {
         witness.stop();
         KafkaWitnessReport report = witness.stopAndReport();
 
         System.out.println(report.describe());
-        assertThat(report.acknowledged()).isGreaterThan(ENOUGH);
+        assertThat(report.acknowledged()).isGreaterThan(MIN_RECORDS);
         assertThat(report.flawless()).as(report.describe()).isTrue();
     }
 }

@@ -20,24 +20,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class TestKubelet implements AutoCloseable {
 
     private static final String ADDRESS = "127.0.0.1";
-    private static final byte DATA = 0;
-    private static final byte ERRORS = 1;
+    private static final byte DATA_CHANNEL = 0;
+    private static final byte ERROR_CHANNEL = 1;
 
     private final Vertx vertx = Vertx.vertx();
-    private final NetClient pods = vertx.createNetClient();
-    private final AtomicInteger open = new AtomicInteger();
+    private final NetClient podClient = vertx.createNetClient();
+    private final AtomicInteger openConnections = new AtomicInteger();
     private final LabKubernetesClient api;
 
     public TestKubelet(LabKubernetesCluster cluster) {
         api = cluster.api();
-        TestStores keys = new TestStores(Path.of("target", "kubelet")).make("kubelet", List.of(ADDRESS));
+        TestStores keyStores = new TestStores(Path.of("target", "kubelet")).createSelfSigned("kubelet", List.of(ADDRESS));
         HttpServerOptions options = new HttpServerOptions()
                 .setSsl(true)
                 .setKeyCertOptions(
-                        new PfxOptions().setPath(keys.path("kubelet")).setPassword(TestStores.PASSWORD))
+                        new PfxOptions().setPath(keyStores.path("kubelet")).setPassword(TestStores.PASSWORD))
                 .addWebSocketSubProtocol("v4.channel.k8s.io");
         int port = vertx.createHttpServer(options)
-                .webSocketHandler(this::forward)
+                .webSocketHandler(this::forwardToPod)
                 .listen(0, ADDRESS)
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -54,37 +54,37 @@ public final class TestKubelet implements AutoCloseable {
     }
 
     /** Returns the number of connections that are being forwarded. */
-    public int open() {
-        return open.get();
+    public int openConnections() {
+        return openConnections.get();
     }
 
     /**
      * Forwards one connection. Each message begins with its channel number, and the first message of each channel
      * carries the port.
      */
-    private void forward(ServerWebSocket call) {
-        String[] path = call.path().split("/", -1);
-        int port = Integer.parseInt(call.query().replaceAll("\\D", ""));
-        call.pause();
+    private void forwardToPod(ServerWebSocket webSocket) {
+        String[] path = webSocket.path().split("/", -1);
+        int port = Integer.parseInt(webSocket.query().replaceAll("\\D", ""));
+        webSocket.pause();
         vertx.executeBlocking(() -> api.get(LabResourceKind.POD.objectPath(path[2], path[3]))
                         .orElseThrow()
                         .at("/status/podIP")
                         .asText())
-                .compose(address -> pods.connect(port, address))
-                .onFailure(refused -> call.close())
+                .compose(address -> podClient.connect(port, address))
+                .onFailure(failure -> webSocket.close())
                 .onSuccess(pod -> {
-                    open.incrementAndGet();
-                    call.writeBinaryMessage(Buffer.buffer().appendByte(DATA).appendUnsignedShortLE(port));
-                    call.writeBinaryMessage(Buffer.buffer().appendByte(ERRORS).appendUnsignedShortLE(port));
-                    pod.handler(bytes -> call.writeBinaryMessage(
-                            Buffer.buffer().appendByte(DATA).appendBuffer(bytes)));
-                    pod.closeHandler(end -> {
-                        open.decrementAndGet();
-                        call.close();
+                    openConnections.incrementAndGet();
+                    webSocket.writeBinaryMessage(Buffer.buffer().appendByte(DATA_CHANNEL).appendUnsignedShortLE(port));
+                    webSocket.writeBinaryMessage(Buffer.buffer().appendByte(ERROR_CHANNEL).appendUnsignedShortLE(port));
+                    pod.handler(bytes -> webSocket.writeBinaryMessage(
+                            Buffer.buffer().appendByte(DATA_CHANNEL).appendBuffer(bytes)));
+                    pod.closeHandler(ignored -> {
+                        openConnections.decrementAndGet();
+                        webSocket.close();
                     });
-                    call.binaryMessageHandler(message -> pod.write(message.slice(1, message.length())));
-                    call.closeHandler(end -> pod.close());
-                    call.resume();
+                    webSocket.binaryMessageHandler(message -> pod.write(message.slice(1, message.length())));
+                    webSocket.closeHandler(ignored -> pod.close());
+                    webSocket.resume();
                 });
     }
 

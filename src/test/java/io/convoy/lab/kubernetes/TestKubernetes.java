@@ -11,11 +11,11 @@ public final class TestKubernetes {
     private TestKubernetes() {}
 
     public static synchronized KubernetesLab lab() {
-        KubernetesLab running = lab;
-        if (running == null) {
-            running = KubernetesLab.start(Path.of("target", "kubernetes"));
-            lab = running;
+        KubernetesLab runningLab = lab;
+        if (runningLab == null) {
+            runningLab = KubernetesLab.start(Path.of("target", "kubernetes"));
+            lab = runningLab;
         }
-        return running;
+        return runningLab;
     }
 }

@@ -70,7 +70,7 @@ class LabClusterTrial {
     void aNodeListensOnItsOwnAddressOnly() throws Exception {
         LabNode first = TestLab.source().requireNode("dc-old-1");
 
-        assertThat(ListeningSockets.of(first.pid().orElseThrow()))
+        assertThat(ListeningSockets.listFor(first.pid().orElseThrow()))
                 .containsExactlyInAnyOrder("127.11.1.1:9042", "127.11.1.1:7000", "127.11.1.1:7199");
     }
 

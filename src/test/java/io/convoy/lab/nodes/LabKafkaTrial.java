@@ -21,7 +21,7 @@ class LabKafkaTrial {
 
     @AfterAll
     static void end() {
-        TestKafka.discard();
+        TestKafka.deleteNodes();
     }
 
     @Test

@@ -28,17 +28,17 @@ public final class TestKafka {
 
     /** Returns the source cluster, and starts it if necessary. */
     public static synchronized LabCluster source() {
-        LabCluster running = source;
-        if (running == null) {
-            running = TestLab.lab().defineKafkaCluster(SOURCE.cluster(), SOURCE.orders());
-            running.start();
-            source = running;
+        LabCluster cluster = source;
+        if (cluster == null) {
+            cluster = TestLab.lab().defineKafkaCluster(SOURCE.cluster(), SOURCE.orders());
+            cluster.start();
+            source = cluster;
         }
-        return running;
+        return cluster;
     }
 
     /** Starts the source with a static controller quorum. This cluster is not shared, so the test must delete it. */
-    public static synchronized void staticSource() {
+    public static synchronized void startSourceWithStaticQuorum() {
         KafkaLayout layout = SOURCE.withStaticQuorum();
         TestLab.lab().defineKafkaCluster(layout.cluster(), layout.orders()).start();
     }
@@ -57,7 +57,7 @@ public final class TestKafka {
     }
 
     /** Stops and deletes all nodes of the cluster. The next request for the source creates a new one. */
-    public static synchronized void discard() {
+    public static synchronized void deleteNodes() {
         TestLab.lab().directory().nodes().stream()
                 .filter(node ->
                         node.description().cluster().equals(SOURCE.cluster().value()))

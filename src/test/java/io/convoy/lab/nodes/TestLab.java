@@ -41,13 +41,13 @@ public final class TestLab {
 
     /** Returns the lab. The first call deletes the data of earlier test runs. */
     public static synchronized Lab lab() {
-        Lab opened = lab;
-        if (opened == null) {
-            opened = Lab.open(LabHome.standard(), DIRECTORY.resolve("lab"));
-            opened.deleteAllNodes();
-            lab = opened;
+        Lab currentLab = lab;
+        if (currentLab == null) {
+            currentLab = Lab.open(LabHome.standard(), DIRECTORY.resolve("lab"));
+            currentLab.deleteAllNodes();
+            lab = currentLab;
         }
-        return opened;
+        return currentLab;
     }
 
     /**
@@ -55,29 +55,29 @@ public final class TestLab {
      * 127.11.1.3.
      */
     public static synchronized LabCluster source() {
-        LabCluster running = source;
-        if (running == null) {
-            running = lab().defineCassandraCluster(CLUSTER, SOURCE.orders());
-            running.start();
-            LabAccounts.createRoles(running, SOURCE.datacenter());
-            source = running;
+        LabCluster cluster = source;
+        if (cluster == null) {
+            cluster = lab().defineCassandraCluster(CLUSTER, SOURCE.orders());
+            cluster.start();
+            LabAccounts.createRoles(cluster, SOURCE.datacenter());
+            source = cluster;
         }
-        return running;
+        return cluster;
     }
 
     /**
      * Stops the shared source, for a test that runs its own cluster. The next request for the source starts it again.
      */
-    public static synchronized void rest() {
-        LabCluster running = source;
-        if (running != null) {
-            running.nodes().forEach(LabNode::stop);
+    public static synchronized void stopSource() {
+        LabCluster cluster = source;
+        if (cluster != null) {
+            cluster.nodes().forEach(LabNode::stop);
             source = null;
         }
     }
 
     /** Starts the given number of nodes in {@code dc_new}, from 127.11.2.1 upwards, and returns them. */
-    public static LabCluster target(int nodes) {
+    public static LabCluster startTarget(int nodes) {
         source();
         LabCluster target = lab().defineCassandraCluster(CLUSTER, TARGET.orders().subList(0, nodes));
         target.start();
@@ -90,17 +90,17 @@ public final class TestLab {
     }
 
     /** Returns the settings for connecting to the source as a superuser. */
-    public static CqlClientConfig operator() {
+    public static CqlClientConfig operatorClientConfig() {
         return LabAccounts.operatorLogin(SOURCE.addresses(), SOURCE.datacenter());
     }
 
     /** Returns the settings for connecting to the source with an ordinary role. */
-    public static CqlClientConfig application() {
+    public static CqlClientConfig applicationClientConfig() {
         return LabAccounts.applicationLogin(SOURCE.addresses(), SOURCE.datacenter());
     }
 
     /** Returns the orders for three nodes in one rack of a new datacenter of the source cluster. */
-    public static List<NodeOrder> inOneRack(String datacenter, String rack) {
+    public static List<NodeOrder> ordersInOneRack(String datacenter, String rack) {
         return SOURCE.additionalDatacenter(datacenter, "127.11.3", 3).orders().stream()
                 .map(order -> new NodeOrder(
                         order.cluster(),

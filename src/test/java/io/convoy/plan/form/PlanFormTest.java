@@ -42,10 +42,10 @@ class PlanFormTest {
 
     @Test
     void writingWhatWasReadGivesTheSameBytes() {
-        String yaml = PlanSerializer.toYaml(SamplePlans.ofEverything());
+        String yaml = PlanSerializer.toYaml(SamplePlans.withEveryStepType());
 
         assertThat(PlanSerializer.toYaml(PlanSerializer.fromYaml(yaml))).isEqualTo(yaml);
-        assertThat(PlanSerializer.digestOf(PlanSerializer.fromYaml(yaml))).isEqualTo(PlanSerializer.digestOf(SamplePlans.ofEverything()));
+        assertThat(PlanSerializer.digestOf(PlanSerializer.fromYaml(yaml))).isEqualTo(PlanSerializer.digestOf(SamplePlans.withEveryStepType()));
     }
 
     @Test

@@ -72,7 +72,7 @@ class PlanMarkdownTest {
 
     @Test
     void thePageHasEveryChapter() {
-        String page = PlanMarkdown.render(SamplePlans.ofEverything());
+        String page = PlanMarkdown.render(SamplePlans.withEveryStepType());
 
         assertThat(page)
                 .startsWith("# Change plan: orders")
@@ -83,7 +83,7 @@ class PlanMarkdownTest {
                 .contains("## Effects on clients")
                 .contains("## What this plan does not protect against")
                 .contains("## Facts this plan relies on")
-                .contains(PlanSerializer.digestOf(SamplePlans.ofEverything()).value());
+                .contains(PlanSerializer.digestOf(SamplePlans.withEveryStepType()).value());
     }
 
     @Test

@@ -16,7 +16,7 @@ public final class SampleValues {
 
     private static final String TEXT = "yes: it's \"quoted\", 5.0 # and no comment\nsecond line";
 
-    private static final Map<Type, Object> PLAIN = Map.ofEntries(
+    private static final Map<Type, Object> SIMPLE_VALUES = Map.ofEntries(
             Map.entry(String.class, TEXT),
             Map.entry(int.class, 3),
             Map.entry(long.class, 4_000_000_000L),
@@ -33,43 +33,43 @@ public final class SampleValues {
     private SampleValues() {}
 
     public static <T> T of(Class<T> type) {
-        return type.cast(value(type));
+        return type.cast(sampleValue(type));
     }
 
-    private static Object value(Type type) {
-        if (PLAIN.containsKey(type)) {
-            return PLAIN.get(type);
+    private static Object sampleValue(Type type) {
+        if (SIMPLE_VALUES.containsKey(type)) {
+            return SIMPLE_VALUES.get(type);
         }
         if (type instanceof ParameterizedType generic) {
-            return container(generic);
+            return sampleContainer(generic);
         }
         if (type instanceof Class<?> record && record.isRecord()) {
-            return instance(record);
+            return sampleRecord(record);
         }
         throw new IllegalArgumentException("Say here what a sample of " + type + " is, so that its form is tested");
     }
 
-    private static Object container(ParameterizedType type) {
+    private static Object sampleContainer(ParameterizedType type) {
         Type[] arguments = type.getActualTypeArguments();
-        Object last = value(arguments[arguments.length - 1]);
+        Object element = sampleValue(arguments[arguments.length - 1]);
         if (type.getRawType() == List.class) {
-            return List.of(last, last);
+            return List.of(element, element);
         }
         if (type.getRawType() == Optional.class) {
-            return Optional.of(last);
+            return Optional.of(element);
         }
         if (type.getRawType() == Map.class) {
-            return Map.of("dc_old", last, "dc_new", last);
+            return Map.of("dc_old", element, "dc_new", element);
         }
         throw new IllegalArgumentException("Say here what a sample of " + type + " is, so that its form is tested");
     }
 
-    private static Object instance(Class<?> record) {
+    private static Object sampleRecord(Class<?> record) {
         RecordComponent[] components = record.getRecordComponents();
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         Object[] values = Arrays.stream(components)
-                .map(component -> value(component.getGenericType()))
+                .map(component -> sampleValue(component.getGenericType()))
                 .toArray();
         try {
             var constructor = record.getDeclaredConstructor(types);

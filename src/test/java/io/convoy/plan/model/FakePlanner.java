@@ -17,19 +17,19 @@ public final class FakePlanner implements Planner {
 
     private List<Fact> facts = List.of();
     private List<Finding> findings = List.of();
-    private GeneralStep question = new GeneralStep.Gate("Go on?");
+    private GeneralStep step = new GeneralStep.Gate("Go on?");
 
-    public void sees(Fact... seen) {
-        facts = List.of(seen);
+    public void resetWithFacts(Fact... newFacts) {
+        facts = List.of(newFacts);
         findings = List.of();
-        question = new GeneralStep.Gate("Go on?");
+        step = new GeneralStep.Gate("Go on?");
     }
 
-    public void asks(GeneralStep asked) {
-        question = asked;
+    public void setStep(GeneralStep newStep) {
+        step = newStep;
     }
 
-    public void finds(Finding finding) {
+    public void setFinding(Finding finding) {
         findings = List.of(finding);
     }
 
@@ -44,7 +44,7 @@ public final class FakePlanner implements Planner {
             throw Refusal.conflict("A cluster has datacenters");
         }
         return new ChangePlan(
-                fleet, cluster.name(), STRATEGY, "Asks.", findings, facts, new ArrayList<>(List.of(step())));
+                fleet, cluster.name(), STRATEGY, "Asks.", findings, facts, new ArrayList<>(List.of(plannedStep())));
     }
 
     @Override
@@ -52,12 +52,12 @@ public final class FakePlanner implements Planner {
         return facts;
     }
 
-    private PlannedStep step() {
+    private PlannedStep plannedStep() {
         return new PlannedStep(
                 new StepId("010-ask"),
                 "Ask",
                 "Ask somebody",
-                question,
+                step,
                 Undo.none("A question needs none."),
                 "To be sure.",
                 Duration.ofMinutes(1),

@@ -35,10 +35,10 @@ public final class SamplePlans {
     }
 
     /** Returns a plan in which every kind of step occurs, both as a step and as an undo step. */
-    public static ChangePlan ofEverything() {
+    public static ChangePlan withEveryStepType() {
         List<PlannedStep> steps = new ArrayList<>();
-        for (Class<? extends Step> variant : StepTypes.allTypes()) {
-            Step sample = SampleValues.of(variant);
+        for (Class<? extends Step> stepType : StepTypes.allTypes()) {
+            Step sample = SampleValues.of(stepType);
             steps.add(step("%03d-%s".formatted(steps.size() + 1, sample.tag()), sample, Undo.by(sample, "Back.")));
         }
         Finding finding = new Finding(Finding.Severity.WARNING, "node 127.0.1.1", "It is | down", "Start it");

@@ -22,7 +22,7 @@ class PlanDifferenceTest {
 
     @Test
     void equalPlansDifferInNothing() {
-        assertThat(PlanDifference.between(SamplePlans.ofEverything(), SamplePlans.ofEverything())
+        assertThat(PlanDifference.between(SamplePlans.withEveryStepType(), SamplePlans.withEveryStepType())
                         .isEmpty())
                 .isTrue();
     }

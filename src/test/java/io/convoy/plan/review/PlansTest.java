@@ -47,11 +47,11 @@ class PlansTest {
     @Test
     void planningTwiceGivesTheSameRevisionUntilSomethingDiffers() {
         ClusterName cluster = imported("twice", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
 
         PlanService.PlanningResult first = plans.createPlan(cluster, ANN);
         PlanService.PlanningResult again = plans.createPlan(cluster, BOB);
-        planner.sees(new Fact("nodes", "4", Fact.Weight.BINDING));
+        planner.resetWithFacts(new Fact("nodes", "4", Fact.Weight.BINDING));
         PlanService.PlanningResult other = plans.createPlan(cluster, BOB);
 
         assertThat(first.created()).isTrue();
@@ -70,7 +70,7 @@ class PlansTest {
     @Test
     void anApprovalNamesTheDigestAndIsAudited() {
         ClusterName cluster = imported("approved", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
         PlanRevision plan = plans.createPlan(cluster, ANN).revision();
 
         Approval approval = plans.approvePlan(cluster, 1, plan.digest(), "Looks good", BOB);
@@ -87,7 +87,7 @@ class PlansTest {
     @Test
     void anotherDigestIsRefused() {
         ClusterName cluster = imported("digest", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
         plans.createPlan(cluster, ANN);
 
         assertThatThrownBy(() -> plans.approvePlan(cluster, 1, Digest.of("something else"), "", BOB))
@@ -101,8 +101,8 @@ class PlansTest {
     @Test
     void aPlanWithABlockerIsRefusedWithItsRemedy() {
         ClusterName cluster = imported("blocked", FakePlanner.STRATEGY);
-        planner.sees(NODES);
-        planner.finds(new Finding(Finding.Severity.BLOCKER, "node a", "It is down.", "Start it."));
+        planner.resetWithFacts(NODES);
+        planner.setFinding(new Finding(Finding.Severity.BLOCKER, "node a", "It is down.", "Start it."));
         PlanRevision plan = plans.createPlan(cluster, ANN).revision();
 
         assertThatThrownBy(() -> plans.approvePlan(cluster, 1, plan.digest(), "", BOB))
@@ -115,9 +115,9 @@ class PlansTest {
     @Test
     void aPlanWhoseClusterHasChangedIsRefusedWithTheChangedFactsNamed() {
         ClusterName cluster = imported("stale", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
         PlanRevision plan = plans.createPlan(cluster, ANN).revision();
-        planner.sees(NODES, new Fact("keyspace.new.replication", "three", Fact.Weight.BINDING));
+        planner.resetWithFacts(NODES, new Fact("keyspace.new.replication", "three", Fact.Weight.BINDING));
 
         assertThat(plans.checkStaleness(cluster, 1)).isInstanceOf(StalenessVerdict.MustPlanAgain.class);
         assertThatThrownBy(() -> plans.approvePlan(cluster, 1, plan.digest(), "", BOB))
@@ -132,10 +132,10 @@ class PlansTest {
     @Test
     void approvingANewerRevisionEndsTheOlderApproval() {
         ClusterName cluster = imported("newer", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
         PlanRevision one = plans.createPlan(cluster, ANN).revision();
         plans.approvePlan(cluster, 1, one.digest(), "", ANN);
-        planner.sees(new Fact("nodes", "4", Fact.Weight.BINDING));
+        planner.resetWithFacts(new Fact("nodes", "4", Fact.Weight.BINDING));
         PlanRevision two = plans.createPlan(cluster, ANN).revision();
 
         plans.approvePlan(cluster, 2, two.digest(), "", BOB);
@@ -150,7 +150,7 @@ class PlansTest {
     @Test
     void aWithdrawnApprovalIsGoneAndCannotBeWithdrawnTwice() {
         ClusterName cluster = imported("withdrawn", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
         PlanRevision plan = plans.createPlan(cluster, ANN).revision();
         plans.approvePlan(cluster, 1, plan.digest(), "", ANN);
 
@@ -163,7 +163,7 @@ class PlansTest {
     @Test
     void approvingAgainIsANewApproval() {
         ClusterName cluster = imported("again-approved", FakePlanner.STRATEGY);
-        planner.sees(NODES);
+        planner.resetWithFacts(NODES);
         PlanRevision plan = plans.createPlan(cluster, ANN).revision();
         Approval first = plans.approvePlan(cluster, 1, plan.digest(), "", ANN);
 

@@ -1,14 +1,14 @@
 package io.convoy.program.decide;
 
-import static io.convoy.program.decide.Programs.NOON;
-import static io.convoy.program.decide.Programs.cluster;
-import static io.convoy.program.decide.Programs.clusters;
-import static io.convoy.program.decide.Programs.keeper;
-import static io.convoy.program.decide.Programs.moved;
-import static io.convoy.program.decide.Programs.moving;
-import static io.convoy.program.decide.Programs.situation;
-import static io.convoy.program.decide.Programs.starts;
-import static io.convoy.program.decide.Programs.wave;
+import static io.convoy.program.decide.ProgramFixtures.NOON;
+import static io.convoy.program.decide.ProgramFixtures.cluster;
+import static io.convoy.program.decide.ProgramFixtures.clusters;
+import static io.convoy.program.decide.ProgramFixtures.findWithholdReason;
+import static io.convoy.program.decide.ProgramFixtures.migratedAt;
+import static io.convoy.program.decide.ProgramFixtures.migrating;
+import static io.convoy.program.decide.ProgramFixtures.situation;
+import static io.convoy.program.decide.ProgramFixtures.listStartedClusters;
+import static io.convoy.program.decide.ProgramFixtures.wave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
@@ -30,10 +30,10 @@ class AdmissionTest {
         ProgramRoster roster =
                 roster("limits: {clusters: 2}\nwaves: [{name: pilot, clusters: [a, b, c]}]", clusters("a", "b", "c"));
 
-        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moving())));
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migrating())));
 
-        assertThat(starts(decisions)).containsExactly("b");
-        assertThat(keeper("c", decisions).description())
+        assertThat(listStartedClusters(decisions)).containsExactly("b");
+        assertThat(findWithholdReason("c", decisions).description())
                 .isEqualTo("The limit of 2 clusters at once is reached (2 used, 1 wanted)");
     }
 
@@ -42,9 +42,9 @@ class AdmissionTest {
         ProgramRoster roster =
                 roster("limits: {clusters: 2}\nwaves: [{name: pilot, clusters: [a, b, c]}]", clusters("a", "b", "c"));
 
-        assertThat(LimitUse.of(roster, situation(roster, Map.of("a", moving()))))
+        assertThat(LimitUse.of(roster, situation(roster, Map.of("a", migrating()))))
                 .containsExactly(new LimitUse("limit of 2 clusters at once", 1, 2));
-        assertThat(LimitUse.of(roster, situation(roster, Map.of("a", moving(), "b", moving()))))
+        assertThat(LimitUse.of(roster, situation(roster, Map.of("a", migrating(), "b", migrating()))))
                 .allMatch(LimitUse::isReached);
     }
 
@@ -62,8 +62,8 @@ class AdmissionTest {
 
         List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
-        assertThat(starts(decisions)).containsExactly("a", "c");
-        assertThat(keeper("b", decisions).description())
+        assertThat(listStartedClusters(decisions)).containsExactly("a", "c");
+        assertThat(findWithholdReason("b", decisions).description())
                 .isEqualTo("The limit of 1 cluster at once in region aws/one is reached (1 used, 1 wanted)");
     }
 
@@ -72,7 +72,7 @@ class AdmissionTest {
         ProgramRoster roster = roster(
                 "limits: {rules: [{by: fleet, nodes: 7}]}\nwaves: [{name: all, select: ''}]", clusters("a", "b", "c"));
 
-        assertThat(starts(ClusterAdmission.decideAll(roster, situation(roster, Map.of()))))
+        assertThat(listStartedClusters(ClusterAdmission.decideAll(roster, situation(roster, Map.of()))))
                 .containsExactly("a", "b");
     }
 
@@ -81,7 +81,7 @@ class AdmissionTest {
         ProgramRoster roster =
                 roster("limits: {rules: [{by: fleet, nodes: 2}]}\nwaves: [{name: all, select: ''}]", clusters("a"));
 
-        assertThat(keeper("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())))
+        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())))
                         .kind())
                 .isEqualTo("OVER_LIMIT");
     }
@@ -100,7 +100,7 @@ class AdmissionTest {
                 "limits: {clusters: 2, onCall: {people: 1, clustersEach: 2}}\nwaves: [{name: all, select: ''}]",
                 clusters("a", "b", "c"));
 
-        assertThat(starts(ClusterAdmission.decideAll(roster, situation(roster, Map.of()))))
+        assertThat(listStartedClusters(ClusterAdmission.decideAll(roster, situation(roster, Map.of()))))
                 .containsExactly("a", "b");
     }
 
@@ -113,7 +113,7 @@ class AdmissionTest {
                 List.of(),
                 NOON);
 
-        assertThat(keeper("a", ClusterAdmission.decideAll(roster, paused)).description())
+        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, paused)).description())
                 .isEqualTo("Its wave pilot is PAUSED: ./convoy wave resume pilot");
     }
 
@@ -125,10 +125,10 @@ class AdmissionTest {
         Hold hold = new Hold(
                 HoldScope.parse("region:aws/us-east-1"), "incident", Optional.of(NOON.plusSeconds(60)), "ada", NOON);
 
-        WithholdReason keeper = keeper("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold)));
+        WithholdReason withholdReason = findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold)));
 
-        assertThat(keeper.description()).isEqualTo("Held (region:aws/us-east-1) by ada: incident");
-        assertThat(keeper.releaseTime()).contains(NOON.plusSeconds(60));
+        assertThat(withholdReason.description()).isEqualTo("Held (region:aws/us-east-1) by ada: incident");
+        assertThat(withholdReason.releaseTime()).contains(NOON.plusSeconds(60));
     }
 
     @Test
@@ -136,7 +136,7 @@ class AdmissionTest {
         ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
         Hold hold = new Hold(HoldScope.parse("program"), "lunch", Optional.of(NOON), "ada", NOON.minusSeconds(60));
 
-        assertThat(starts(ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold))))
+        assertThat(listStartedClusters(ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold))))
                 .containsExactly("a");
     }
 
@@ -144,7 +144,7 @@ class AdmissionTest {
     void aClusterWhoseRunHasEndedIsNotDecidedUpon() {
         ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
 
-        assertThat(ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON)))))
+        assertThat(ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON)))))
                 .isEmpty();
     }
 
@@ -153,18 +153,18 @@ class AdmissionTest {
         ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
         ProgramSituation unapproved = situation(roster, Map.of("a", ClusterProgress.notStarted(Optional.of("No approved plan"))));
 
-        assertThat(keeper("a", ClusterAdmission.decideAll(roster, unapproved)).description()).isEqualTo("No approved plan");
+        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, unapproved)).description()).isEqualTo("No approved plan");
     }
 
     @Test
     void aClusterThatSoaksStillCounts() {
         ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a, b], clusterSoak: PT1H}]", clusters("a", "b"));
 
-        WithholdReason keeper =
-                keeper("b", ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON.minusSeconds(60))))));
+        WithholdReason withholdReason =
+                findWithholdReason("b", ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON.minusSeconds(60))))));
 
-        assertThat(keeper.kind()).isEqualTo("AT_LIMIT");
-        assertThat(keeper.releaseTime()).contains(NOON.minusSeconds(60).plus(Duration.ofHours(1)));
+        assertThat(withholdReason.kind()).isEqualTo("AT_LIMIT");
+        assertThat(withholdReason.releaseTime()).contains(NOON.minusSeconds(60).plus(Duration.ofHours(1)));
     }
 
     @Test
@@ -174,8 +174,8 @@ class AdmissionTest {
 
         List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
-        assertThat(starts(decisions)).containsExactly("a");
-        assertThat(keeper("c", decisions).description()).isEqualTo("1 of the 1 pilots of wave one have not moved yet");
+        assertThat(listStartedClusters(decisions)).containsExactly("a");
+        assertThat(findWithholdReason("c", decisions).description()).isEqualTo("1 of the 1 pilots of wave one have not moved yet");
     }
 
     @Test
@@ -187,14 +187,14 @@ class AdmissionTest {
                   - {name: two, clusters: [b], after: [one]}
                 """, clusters("a", "b"));
 
-        List<AdmissionDecision> before = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moving())));
-        List<AdmissionDecision> soaking = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON))));
+        List<AdmissionDecision> before = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migrating())));
+        List<AdmissionDecision> soaking = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON))));
         List<AdmissionDecision> after =
-                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON.minus(Duration.ofDays(1))))));
+                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON.minus(Duration.ofDays(1))))));
 
-        assertThat(keeper("b", before).kind()).isEqualTo("WAVE_AFTER");
-        assertThat(keeper("b", soaking).releaseTime()).contains(NOON.plus(Duration.ofDays(1)));
-        assertThat(starts(after)).containsExactly("b");
+        assertThat(findWithholdReason("b", before).kind()).isEqualTo("WAVE_AFTER");
+        assertThat(findWithholdReason("b", soaking).releaseTime()).contains(NOON.plus(Duration.ofDays(1)));
+        assertThat(listStartedClusters(after)).containsExactly("b");
     }
 
     @Test
@@ -213,8 +213,8 @@ class AdmissionTest {
 
         List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
-        assertThat(starts(decisions)).containsExactly("b", "c");
-        assertThat(keeper("a", decisions).description()).isEqualTo("It comes after c, which has not started");
+        assertThat(listStartedClusters(decisions)).containsExactly("b", "c");
+        assertThat(findWithholdReason("a", decisions).description()).isEqualTo("It comes after c, which has not started");
     }
 
     @Test
@@ -226,9 +226,9 @@ class AdmissionTest {
         ProgramSituation borne = new ProgramSituation(
                 failed.clusterProgress(), Map.of("one", new WaveControlState(WaveState.STARTED, 1)), List.of(), NOON);
 
-        assertThat(keeper("b", ClusterAdmission.decideAll(roster, failed)).kind()).isEqualTo("TOO_MANY_FAILURES");
+        assertThat(findWithholdReason("b", ClusterAdmission.decideAll(roster, failed)).kind()).isEqualTo("TOO_MANY_FAILURES");
         assertThat(FailureThresholds.findBreaches(roster, failed)).hasSize(1);
-        assertThat(starts(ClusterAdmission.decideAll(roster, borne))).containsExactly("b");
+        assertThat(listStartedClusters(ClusterAdmission.decideAll(roster, borne))).containsExactly("b");
         assertThat(FailureThresholds.findBreaches(roster, borne)).isEmpty();
     }
 
@@ -239,10 +239,10 @@ class AdmissionTest {
                 waves: [{name: one, clusters: [a]}]
                 """, clusters("a"));
 
-        WithholdReason keeper = keeper("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())));
+        WithholdReason withholdReason = findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())));
 
-        assertThat(keeper.kind()).isEqualTo("CLOSED");
-        assertThat(keeper.releaseTime()).contains(java.time.Instant.parse("2026-11-20T21:00:00Z"));
+        assertThat(withholdReason.kind()).isEqualTo("CLOSED");
+        assertThat(withholdReason.releaseTime()).contains(java.time.Instant.parse("2026-11-20T21:00:00Z"));
     }
 
     @Test
@@ -271,7 +271,7 @@ class AdmissionTest {
                 "limits: {clusters: 9, rules: [{by: fleet, pastReturn: 1}]}\nwaves: [{name: one, clusters: [a, b]}]",
                 clusters("a", "b"));
         ClusterProgress passing = new ClusterProgress(Phase.MOVING, NOON, true, false, Optional.empty());
-        ProgramSituation situation = situation(roster, Map.of("a", passing, "b", moving()));
+        ProgramSituation situation = situation(roster, Map.of("a", passing, "b", migrating()));
 
         assertThat(StepAdmission.checkPointOfNoReturnLimits(roster, situation, roster.members().get(0)))
                 .isEmpty();
@@ -291,17 +291,17 @@ class AdmissionTest {
     @Test
     void aClusterThatCameIntoItsWaveLaterWaitsUntilThatIsStartedAgain() {
         ProgramRoster roster = ProgramRoster.of(
-                Program.of(Limits.ofClusters(9), List.of(Programs.wave("one", "early", "late"))),
-                Programs.clusters("early", "late"));
-        ProgramSituation all = Programs.situation(roster, Map.of());
+                Program.of(Limits.ofClusters(9), List.of(ProgramFixtures.wave("one", "early", "late"))),
+                ProgramFixtures.clusters("early", "late"));
+        ProgramSituation all = ProgramFixtures.situation(roster, Map.of());
         WaveControlState early =
                 new WaveControlState(WaveState.STARTED, 0, Optional.of(java.util.Set.of(new ClusterName("early"))));
 
         List<AdmissionDecision> decisions =
                 ClusterAdmission.decideAll(roster, new ProgramSituation(all.clusterProgress(), Map.of("one", early), List.of(), NOON));
 
-        assertThat(Programs.starts(decisions)).containsExactly("early");
-        assertThat(Programs.keeper("late", decisions).description()).contains("start the wave again");
+        assertThat(ProgramFixtures.listStartedClusters(decisions)).containsExactly("early");
+        assertThat(ProgramFixtures.findWithholdReason("late", decisions).description()).contains("start the wave again");
     }
 
     private static ProgramRoster roster(String program, List<SchedulingSubject> fleet) {

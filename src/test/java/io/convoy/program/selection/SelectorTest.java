@@ -3,13 +3,13 @@ package io.convoy.program.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.program.decide.HoldScope;
-import io.convoy.program.decide.Programs;
+import io.convoy.program.decide.ProgramFixtures;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SelectorTest {
 
-    private static final SchedulingSubject ORDERS = Programs.cluster(
+    private static final SchedulingSubject ORDERS = ProgramFixtures.cluster(
             "orders",
             Map.of(
                     Dimension.ofLabel("cost center"),
@@ -33,7 +33,7 @@ class SelectorTest {
     @Test
     void valuesWithSeparatorsStandInQuotesToo() {
         SchedulingSubject odd =
-                Programs.cluster("orders", Map.of(Dimension.ofLabel("cost center"), "CC;1,2", Dimension.TEAM, "a\"b"));
+                ProgramFixtures.cluster("orders", Map.of(Dimension.ofLabel("cost center"), "CC;1,2", Dimension.TEAM, "a\"b"));
 
         assertThat(Selector.parse("label:\"cost center\"=\"CC;1,2\"; name=orders")
                         .matches(odd))
@@ -48,7 +48,7 @@ class SelectorTest {
 
     @Test
     void valuesAreComparedAsTheInventoryKeepsThem() {
-        SchedulingSubject there = Programs.cluster("orders", Map.of(Dimension.REGION, "aws/us-east-1", Dimension.TIER, "Gold"));
+        SchedulingSubject there = ProgramFixtures.cluster("orders", Map.of(Dimension.REGION, "aws/us-east-1", Dimension.TIER, "Gold"));
 
         assertThat(Selector.parse("region=AWS/us-East-1; name=Orders").matches(there))
                 .isTrue();

@@ -8,7 +8,7 @@ import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import io.convoy.base.Refusal;
-import io.convoy.program.decide.Programs;
+import io.convoy.program.decide.ProgramFixtures;
 import io.convoy.program.form.CalendarFile;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
@@ -61,7 +61,7 @@ class BoundedWorkTest {
     void aWindowThatOpensEveryMinuteIsOneLongOpening() {
         Program program = ProgramSerializer.parse("windows: [{name: n, cron: '* * * * *', lasts: PT1M}]");
         OpenTimes times = new OpenTimesFactory(program.windows(), program.freezes())
-                .openTimesFor(Programs.clusters("a").get(0));
+                .openTimesFor(ProgramFixtures.clusters("a").get(0));
 
         assertThat(times.isOpenFor(Duration.ofDays(300), NOW)).isTrue();
     }

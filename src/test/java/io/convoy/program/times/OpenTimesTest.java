@@ -2,7 +2,7 @@ package io.convoy.program.times;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.program.decide.Programs;
+import io.convoy.program.decide.ProgramFixtures;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.SchedulingSubject;
@@ -124,13 +124,13 @@ class OpenTimesTest {
     private static OpenTimes times(String program) {
         Program read = ProgramSerializer.parse(program);
         return new OpenTimesFactory(read.windows(), read.freezes())
-                .openTimesFor(Programs.clusters("a").get(0));
+                .openTimesFor(ProgramFixtures.clusters("a").get(0));
     }
 
     @Test
     void aWindowOfOtherClustersIsNoneOfThisOne() {
         Program read = ProgramSerializer.parse("windows: [{name: n, select: name=b, from: '20:00', to: '22:00'}]");
-        List<SchedulingSubject> clusters = Programs.clusters("a", "b");
+        List<SchedulingSubject> clusters = ProgramFixtures.clusters("a", "b");
         OpenTimesFactory calendars = new OpenTimesFactory(read.windows(), read.freezes());
 
         assertThat(calendars.openTimesFor(clusters.get(0))).isSameAs(OpenTimes.ALWAYS);

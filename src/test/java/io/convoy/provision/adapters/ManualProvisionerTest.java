@@ -2,7 +2,7 @@ package io.convoy.provision.adapters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.inventory.binding.Inventories;
+import io.convoy.inventory.binding.InventorySnippets;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -24,7 +24,7 @@ class ManualProvisionerTest {
 
     private static final String ADDRESS = "127.93.93.1";
 
-    private static final Cluster EVENTS = Inventories.readCluster("""
+    private static final Cluster EVENTS = InventorySnippets.readCluster("""
             kind: kafka
             version: 2.8.2
             metadata: {mode: zookeeper, servers: ["127.93.93.1:12181"]}
@@ -33,7 +33,7 @@ class ManualProvisionerTest {
             access: {contactPoints: ["127.93.93.1:19094"]}
             """);
 
-    private static final Cluster PAYMENTS = Inventories.readCluster("""
+    private static final Cluster PAYMENTS = InventorySnippets.readCluster("""
             kind: kafka
             version: 4.3.1
             datacenters:

@@ -19,7 +19,7 @@ class OrderSearchTest {
     private static final Program BEFORE = Program2023.program();
     private static final List<SchedulingSubject> FLEET = Program2023.fleet(BEFORE.durationModelOrDefault());
 
-    private static final Program FOUND = ClusterOrderOptimizer.optimize(BEFORE, FLEET, Program2023.BEGIN);
+    private static final Program FOUND = ClusterOrderOptimizer.optimize(BEFORE, FLEET, Program2023.START_TIME);
 
     @Test
     void theProgramEndsSooner() {
@@ -43,7 +43,7 @@ class OrderSearchTest {
 
     @Test
     void theSameProgramGivesTheSameOrder() {
-        assertThat(ClusterOrderOptimizer.optimize(BEFORE, FLEET, Program2023.BEGIN)).isEqualTo(FOUND);
+        assertThat(ClusterOrderOptimizer.optimize(BEFORE, FLEET, Program2023.START_TIME)).isEqualTo(FOUND);
     }
 
     private static SimulationResult end(Program program) {

@@ -29,7 +29,7 @@ class Program2023Test {
         assertThat(expected.unfinishedReasons()).isEmpty();
         assertThat(expected.result().roster().size()).isEqualTo(212);
         assertThat(expected.result().lastEnd()).isBetween(Instant.parse("2023-10-15T00:00:00Z"), NINE_MONTHS_LATER);
-        assertThat(FleetLimit.mostAtOnce(expected.result().roster(), expected.auditActions()))
+        assertThat(FleetConcurrencyCounter.maxConcurrentClusters(expected.result().roster(), expected.auditActions()))
                 .isBetween(5, 10);
     }
 
@@ -38,7 +38,7 @@ class Program2023Test {
         DetailedSimulation expected = DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
         List<ChainLink> chain = expected.criticalChain();
 
-        assertThat(chain.get(0).start()).isBefore(Program2023.BEGIN.plusSeconds(86_400));
+        assertThat(chain.get(0).start()).isBefore(Program2023.START_TIME.plusSeconds(86_400));
         assertThat(chain.get(chain.size() - 1).end())
                 .isEqualTo(expected.result().lastEnd());
         for (int place = 1; place < chain.size(); place++) {
@@ -79,12 +79,12 @@ class Program2023Test {
     @Test
     void aProposalTakesEachClusterAndEnds() {
         Program proposed = ProgramProposer.propose(Program2023.fleet(DurationModel.DEFAULT));
-        SimulationResult simulated = Simulator.simulate(Program2023.scenario(proposed, RandomnessModel.DETERMINISTIC), 1);
+        SimulationResult result = Simulator.simulate(Program2023.scenario(proposed, RandomnessModel.DETERMINISTIC), 1);
 
         assertThat(ProgramSerializer.parse(ProgramSerializer.toYaml(proposed))).isEqualTo(proposed);
-        assertThat(simulated.roster().size()).isEqualTo(212);
-        assertThat(simulated.unfinished()).isEmpty();
-        assertThat(sharedZooKeepersInSeveralWaves(simulated.roster())).isEmpty();
+        assertThat(result.roster().size()).isEqualTo(212);
+        assertThat(result.unfinished()).isEmpty();
+        assertThat(sharedZooKeepersInSeveralWaves(result.roster())).isEmpty();
     }
 
     private static List<String> sharedZooKeepersInSeveralWaves(ProgramRoster roster) {

@@ -65,10 +65,10 @@ class SimulatedProgramsTest {
             Scenario scenario = RandomPrograms.of(seed);
             SimulatedAuditLog trail = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
             SimulationListener both = new CompositeSimulationListener(List.of(trail, new NothingIdle(scenario.roster())));
-            SimulationResult simulated = Simulator.simulate(scenario, seed, both);
+            SimulationResult result = Simulator.simulate(scenario, seed, both);
             checkLimit(scenario.roster(), trail.actions());
             checkHistory(trail.actions());
-            return simulated.unfinished().isEmpty();
+            return result.unfinished().isEmpty();
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError("Program of seed " + seed + "; replay it with -Dconvoy.seed=" + seed, e);
         }
@@ -76,7 +76,7 @@ class SimulatedProgramsTest {
 
     private static void checkLimit(ProgramRoster roster, List<AuditAction> acts) {
         int most = roster.program().limits().clusters().orElseThrow();
-        assertThat(FleetLimit.mostAtOnce(roster, acts)).isLessThanOrEqualTo(most);
+        assertThat(FleetConcurrencyCounter.maxConcurrentClusters(roster, acts)).isLessThanOrEqualTo(most);
     }
 
     private static void checkHistory(List<AuditAction> acts) {

@@ -45,9 +45,9 @@ class DurationCalibrationTest {
 
     @Test
     void theMedianIsTheMiddleOfWhatStepsHaveTaken() {
-        DurationCalibration tempo = DurationCalibration.fromObservedRatios(List.of(1.0, 2.0, 4.0), List.of());
+        DurationCalibration calibration = DurationCalibration.fromObservedRatios(List.of(1.0, 2.0, 4.0), List.of());
 
-        assertThat(tempo.median()).isCloseTo(2, within(1e-9));
-        assertThat(tempo.p90()).isGreaterThan(2);
+        assertThat(calibration.median()).isCloseTo(2, within(1e-9));
+        assertThat(calibration.p90()).isGreaterThan(2);
     }
 }

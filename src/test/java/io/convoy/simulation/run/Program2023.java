@@ -19,27 +19,27 @@ import java.util.List;
 /** Loads the sample program and fleet of 2023 from {@code inventory/}. */
 public final class Program2023 {
 
-    public static final Instant BEGIN = Instant.parse("2023-03-01T00:00:00Z");
+    public static final Instant START_TIME = Instant.parse("2023-03-01T00:00:00Z");
 
     private Program2023() {}
 
     public static Program program() {
-        return ProgramSerializer.parse(new String(bytes("program-2023.yaml"), java.nio.charset.StandardCharsets.UTF_8));
+        return ProgramSerializer.parse(new String(readInventoryFile("program-2023.yaml"), java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    public static List<SchedulingSubject> fleet(DurationModel pace) {
+    public static List<SchedulingSubject> fleet(DurationModel durationModel) {
         Fleet fleet = new InventoryReader(ByteSize.parse("10MiB"))
-                .readFleet(bytes("fleet-2023.yaml"), ImportFormat.YAML, Fleet.DEFAULT_NAME);
+                .readFleet(readInventoryFile("fleet-2023.yaml"), ImportFormat.YAML, Fleet.DEFAULT_NAME);
         return fleet.clusters().stream()
-                .map(cluster -> SchedulingSubject.of(cluster, pace))
+                .map(cluster -> SchedulingSubject.of(cluster, durationModel))
                 .toList();
     }
 
-    public static Scenario scenario(Program program, RandomnessModel odds) {
-        return Scenario.fromStart(ProgramRoster.of(program, fleet(program.durationModelOrDefault())), BEGIN, odds);
+    public static Scenario scenario(Program program, RandomnessModel randomness) {
+        return Scenario.fromStart(ProgramRoster.of(program, fleet(program.durationModelOrDefault())), START_TIME, randomness);
     }
 
-    private static byte[] bytes(String name) {
+    private static byte[] readInventoryFile(String name) {
         try {
             return Files.readAllBytes(Path.of("inventory", name));
         } catch (IOException e) {

@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
  */
 public final class RandomPrograms {
 
-    static final Instant BEGIN = Instant.parse("2026-03-20T07:00:00Z");
+    static final Instant START_TIME = Instant.parse("2026-03-20T07:00:00Z");
     private static final List<String> ZONES = List.of("UTC", "Europe/Berlin", "America/New_York", "Australia/Sydney");
 
     private final SplittableRandom random;
@@ -34,24 +34,24 @@ public final class RandomPrograms {
     }
 
     public static Scenario of(long seed) {
-        return new RandomPrograms(seed).scenario();
+        return new RandomPrograms(seed).randomScenario();
     }
 
-    private Scenario scenario() {
+    private Scenario randomScenario() {
         List<SchedulingSubject> fleet = new ArrayList<>();
         int clusters = 5 + random.nextInt(21);
         for (int number = 0; number < clusters; number++) {
-            fleet.add(subject(number));
+            fleet.add(randomCluster(number));
         }
-        Program program = ProgramSerializer.parse(program());
-        FailureModel troubles =
+        Program program = ProgramSerializer.parse(randomProgramYaml());
+        FailureModel failureModel =
                 new FailureModel(random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
-        RandomnessModel odds =
-                new RandomnessModel(random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), troubles);
-        return Scenario.fromStart(ProgramRoster.of(program, fleet), BEGIN, odds).withInterventions(interventions());
+        RandomnessModel randomness =
+                new RandomnessModel(random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), failureModel);
+        return Scenario.fromStart(ProgramRoster.of(program, fleet), START_TIME, randomness).withInterventions(randomInterventions());
     }
 
-    private SchedulingSubject subject(int number) {
+    private SchedulingSubject randomCluster(int number) {
         Map<Dimension, Set<String>> traits = new HashMap<>();
         traits.put(Dimension.FLEET, Set.of("fleet"));
         traits.put(Dimension.KIND, Set.of(random.nextBoolean() ? "kafka" : "cassandra"));
@@ -65,16 +65,16 @@ public final class RandomPrograms {
         return new SchedulingSubject(new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, Duration.ofHours(6));
     }
 
-    private String program() {
+    private String randomProgramYaml() {
         StringBuilder yaml = new StringBuilder("limits: {clusters: " + (1 + random.nextInt(6)) + ", rules: [");
-        rule(yaml, "{by: region, clusters: " + (1 + random.nextInt(3)) + "}, ");
-        rule(yaml, "{by: team, nodes: " + (15 + random.nextInt(30)) + "}, ");
-        rule(yaml, "{by: fleet, pastReturn: " + (1 + random.nextInt(2)) + "}, ");
-        rule(yaml, "{by: zookeeper, clusters: 1}, ");
-        rule(yaml, "{by: kind, only: kafka, bytesPerSecond: " + (300 + random.nextInt(900)) + "MiB}, ");
+        maybeAppendRule(yaml, "{by: region, clusters: " + (1 + random.nextInt(3)) + "}, ");
+        maybeAppendRule(yaml, "{by: team, nodes: " + (15 + random.nextInt(30)) + "}, ");
+        maybeAppendRule(yaml, "{by: fleet, pastReturn: " + (1 + random.nextInt(2)) + "}, ");
+        maybeAppendRule(yaml, "{by: zookeeper, clusters: 1}, ");
+        maybeAppendRule(yaml, "{by: kind, only: kafka, bytesPerSecond: " + (300 + random.nextInt(900)) + "MiB}, ");
         yaml.append("{by: fleet, nodes: ").append(40 + random.nextInt(60)).append("}]}\n");
-        windows(yaml);
-        waves(yaml);
+        appendWindows(yaml);
+        appendWaves(yaml);
         if (random.nextInt(3) == 0) {
             yaml.append("dependencies: [{clusters: kind=cassandra, after: kind=kafka, sharing: team}]\n");
         }
@@ -87,13 +87,13 @@ public final class RandomPrograms {
         return yaml.toString();
     }
 
-    private void rule(StringBuilder yaml, String rule) {
+    private void maybeAppendRule(StringBuilder yaml, String rule) {
         if (random.nextInt(3) == 0) {
             yaml.append(rule);
         }
     }
 
-    private void windows(StringBuilder yaml) {
+    private void appendWindows(StringBuilder yaml) {
         if (random.nextBoolean()) {
             yaml.append("windows: [{name: w, select: 'kind=")
                     .append(random.nextBoolean() ? "kafka" : "cassandra")
@@ -114,7 +114,7 @@ public final class RandomPrograms {
         }
     }
 
-    private void waves(StringBuilder yaml) {
+    private void appendWaves(StringBuilder yaml) {
         yaml.append("waves:\n- {name: one, select: 'nodes<=9', order: SMALLEST_FIRST, pilots: ")
                 .append(random.nextInt(3))
                 .append(", clusterSoak: PT")
@@ -129,25 +129,25 @@ public final class RandomPrograms {
                 .append("}\n");
     }
 
-    private List<Intervention> interventions() {
-        List<Intervention> acts = new ArrayList<>();
+    private List<Intervention> randomInterventions() {
+        List<Intervention> interventions = new ArrayList<>();
         for (int number = random.nextInt(3); number > 0; number--) {
-            Instant at = BEGIN.plusSeconds(random.nextInt(400_000));
+            Instant startTime = START_TIME.plusSeconds(random.nextInt(400_000));
             HoldScope scope = HoldScope.parse(List.of("program", "wave:one", "cluster:c1", "region:aws/r1")
                     .get(random.nextInt(4)));
-            Instant until = at.plusSeconds(3600 + random.nextInt(200_000));
+            Instant endTime = startTime.plusSeconds(3600 + random.nextInt(200_000));
             boolean expires = random.nextBoolean();
-            acts.add(new Intervention.SetHold(
-                    new Hold(scope, "simulated", expires ? Optional.of(until) : Optional.empty(), "ada", at)));
+            interventions.add(new Intervention.SetHold(
+                    new Hold(scope, "simulated", expires ? Optional.of(endTime) : Optional.empty(), "ada", startTime)));
             if (!expires) {
-                acts.add(new Intervention.RemoveHold(until, scope));
+                interventions.add(new Intervention.RemoveHold(endTime, scope));
             }
         }
         if (random.nextInt(4) == 0) {
-            Instant at = BEGIN.plusSeconds(random.nextInt(200_000));
-            acts.add(new Intervention.PauseWave(at, "two"));
-            acts.add(new Intervention.ResumeWave(at.plusSeconds(40_000), "two"));
+            Instant startTime = START_TIME.plusSeconds(random.nextInt(200_000));
+            interventions.add(new Intervention.PauseWave(startTime, "two"));
+            interventions.add(new Intervention.ResumeWave(startTime.plusSeconds(40_000), "two"));
         }
-        return acts;
+        return interventions;
     }
 }

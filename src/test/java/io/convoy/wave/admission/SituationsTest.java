@@ -33,15 +33,15 @@ class SituationsTest {
     private static final Duration LENGTH = Duration.ofMinutes(1);
     private static final RunState STUCK = new RunState.NeedsAttention(1, RunState.Direction.FORWARD, "stuck");
 
-    private final SituationReader situations;
-    private final RosterCache rosters;
+    private final SituationReader situationReader;
+    private final RosterCache rosterCache;
     private final RunStore runs;
     private final PretendedFleet fleet;
     private final Clock clock;
 
-    SituationsTest(SituationReader situations, RosterCache rosters, RunStore runs, PretendedFleet fleet, Clock clock) {
-        this.situations = situations;
-        this.rosters = rosters;
+    SituationsTest(SituationReader situationReader, RosterCache rosterCache, RunStore runs, PretendedFleet fleet, Clock clock) {
+        this.situationReader = situationReader;
+        this.rosterCache = rosterCache;
         this.runs = runs;
         this.fleet = fleet;
         this.clock = clock;
@@ -49,26 +49,26 @@ class SituationsTest {
 
     @AfterEach
     void endTheRuns() {
-        fleet.end();
+        fleet.endActiveRuns();
     }
 
     @Test
     void aClusterWaitsForItsImportItsPlanAndItsApproval() {
-        ClusterName cluster = fleet.imported(1, LENGTH).get(0);
+        ClusterName cluster = fleet.importClusters(1, LENGTH).get(0);
 
         assertThat(progress(new ClusterName("nowhere")).planProblem().orElseThrow())
                 .contains("not in the inventory");
         assertThat(progress(cluster).planProblem().orElseThrow()).contains("has no plan");
-        PlanRevision plan = fleet.plan(cluster);
+        PlanRevision plan = fleet.createPlan(cluster);
         assertThat(progress(cluster).planProblem().orElseThrow()).contains("not approved");
-        fleet.approve(plan);
+        fleet.approvePlan(plan);
         assertThat(progress(cluster)).isEqualTo(ClusterProgress.notStarted(java.util.Optional.empty()));
     }
 
     @Test
     void aRunSaysHowFarItsClusterIs() {
-        ClusterName moving = fleet.approved(1, LENGTH).get(0);
-        ClusterName moved = fleet.approved(1, LENGTH).get(0);
+        ClusterName moving = fleet.importAndApprove(1, LENGTH).get(0);
+        ClusterName moved = fleet.importAndApprove(1, LENGTH).get(0);
 
         ranInto(STUCK, moving);
         ranInto(new RunState.Succeeded(), moved);
@@ -79,18 +79,18 @@ class SituationsTest {
 
     @Test
     void whoWasRolledBackGoesAgainWhenAPlanIsApprovedForIt() {
-        ClusterName cluster = fleet.approved(1, LENGTH).get(0);
+        ClusterName cluster = fleet.importAndApprove(1, LENGTH).get(0);
         ranInto(new RunState.RolledBack(), cluster);
         assertThat(progress(cluster).phase()).isEqualTo(Phase.ROLLED_BACK);
 
-        fleet.approve(fleet.plan(cluster));
+        fleet.approvePlan(fleet.createPlan(cluster));
 
         assertThat(progress(cluster).phase()).isEqualTo(Phase.NOT_STARTED);
     }
 
     @Test
     void thePointOfNoReturnIsLookedForWhereALimitCountsIt() {
-        ClusterName cluster = fleet.approved(1, LENGTH).get(0);
+        ClusterName cluster = fleet.importAndApprove(1, LENGTH).get(0);
         // Of a run whose plan is not there the worst is assumed.
         ranInto(STUCK, cluster);
 
@@ -106,8 +106,8 @@ class SituationsTest {
     private ClusterProgress progress(ClusterName cluster, String limits) {
         String program = "limits: {%s}\nwaves: [{name: asked, clusters: [%s]}]".formatted(limits, cluster);
         return inTransaction(() -> {
-            ProgramRoster roster = rosters.buildRoster(ProgramSerializer.parse(program));
-            return situations.readSituation(roster).clusterProgress().get(0);
+            ProgramRoster roster = rosterCache.buildRoster(ProgramSerializer.parse(program));
+            return situationReader.readSituation(roster).clusterProgress().get(0);
         });
     }
 

@@ -46,14 +46,14 @@ class StartsTest {
     @AfterEach
     void forgetTheProgram() {
         waves.abortWave("starting", ANN);
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
     void whoIsReadyStartsAsFarAsTheLimitGoesAndTheOthersSayWhatTheyWaitFor() {
-        ClusterName unapproved = fleet.imported(1, FOR_EVER).get(0);
-        List<ClusterName> ready = fleet.approved(3, FOR_EVER);
+        ClusterName unapproved = fleet.importClusters(1, FOR_EVER).get(0);
+        List<ClusterName> ready = fleet.importAndApprove(3, FOR_EVER);
         program("limits: {clusters: 2}", unapproved, ready.get(0), ready.get(1), ready.get(2));
         assertThat(kinds()).containsOnly("WAVE_STANDS");
 
@@ -63,7 +63,7 @@ class StartsTest {
         // One that may start waits for nothing, also in the moment before it does.
         await().atMost(SOON)
                 .until(() ->
-                        fleet.state(ready.get(1)).filter(RunState::isDriven).isPresent());
+                        fleet.findRunState(ready.get(1)).filter(RunState::isDriven).isPresent());
         assertThat(audit.listEntries(0, 100, Optional.of(ready.get(0).value())))
                 .extracting(entry -> entry.act().act())
                 .contains("run.admitted");
@@ -71,19 +71,19 @@ class StartsTest {
 
     @Test
     void eachTakesThePlaceOfOneThatHasMoved() {
-        List<ClusterName> clusters = fleet.approved(3, Duration.ofMillis(50));
+        List<ClusterName> clusters = fleet.importAndApprove(3, Duration.ofMillis(50));
         program("limits: {clusters: 1}", clusters.toArray(ClusterName[]::new));
 
         waves.startWave("starting", ANN);
 
-        await().atMost(SOON).until(() -> clusters.stream().allMatch(cluster -> fleet.state(cluster)
+        await().atMost(SOON).until(() -> clusters.stream().allMatch(cluster -> fleet.findRunState(cluster)
                 .filter(RunState.Succeeded.class::isInstance)
                 .isPresent()));
     }
 
     @Test
     void nothingStartsUnderAHoldAndItStartsAtOnceWhenThatIsTakenAway() {
-        ClusterName cluster = fleet.approved(1, FOR_EVER).get(0);
+        ClusterName cluster = fleet.importAndApprove(1, FOR_EVER).get(0);
         program("", cluster);
         HoldScope scope = HoldScope.parse("region:" + fleet.region());
         holds.setHold(scope, "look", Optional.empty(), false, ANN);
@@ -93,27 +93,27 @@ class StartsTest {
         await().during(Duration.ofSeconds(2))
                 .atMost(SOON)
                 .until(() ->
-                        kinds().equals(List.of("HELD")) && fleet.state(cluster).isEmpty());
+                        kinds().equals(List.of("HELD")) && fleet.findRunState(cluster).isEmpty());
         holds.removeHold(scope, ANN);
-        await().atMost(SOON).until(() -> fleet.state(cluster).isPresent());
+        await().atMost(SOON).until(() -> fleet.findRunState(cluster).isPresent());
     }
 
     @Test
     void aWaveThatIsPausedKeepsItsRunsWhereTheyAreUntilItIsResumed() {
-        ClusterName cluster = fleet.approved(1, FOR_EVER).get(0);
+        ClusterName cluster = fleet.importAndApprove(1, FOR_EVER).get(0);
         program("", cluster);
         waves.startWave("starting", ANN);
-        await().atMost(SOON).until(() -> fleet.state(cluster).isPresent());
+        await().atMost(SOON).until(() -> fleet.findRunState(cluster).isPresent());
 
         waves.pauseWave("starting", ANN);
 
-        await().atMost(SOON).until(() -> fleet.state(cluster).orElseThrow() instanceof RunState.Paused);
+        await().atMost(SOON).until(() -> fleet.findRunState(cluster).orElseThrow() instanceof RunState.Paused);
         waves.resumeWave("starting", ANN);
-        await().atMost(SOON).until(() -> fleet.state(cluster).orElseThrow().isDriven());
+        await().atMost(SOON).until(() -> fleet.findRunState(cluster).orElseThrow().isDriven());
     }
 
     private static void program(String limits, ClusterName... clusters) {
-        ProgramCalls.put("waves: [{name: starting, clusters: " + List.of(clusters) + "}]\n" + limits)
+        ProgramCalls.putProgram("waves: [{name: starting, clusters: " + List.of(clusters) + "}]\n" + limits)
                 .then()
                 .statusCode(200);
     }

@@ -62,7 +62,7 @@ class StepGuardTest {
 
     @BeforeEach
     void twoClustersInTwoWaves() {
-        List<ClusterName> clusters = fleet.imported(2, Duration.ofMinutes(1));
+        List<ClusterName> clusters = fleet.importClusters(2, Duration.ofMinutes(1));
         cluster = clusters.get(0);
         other = clusters.get(1);
         program("");
@@ -70,8 +70,8 @@ class StepGuardTest {
 
     @AfterEach
     void forgetTheProgram() {
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -91,7 +91,7 @@ class StepGuardTest {
 
     @Test
     void aClusterThatHasLeftTheProgramIsHeldAllTheSame() {
-        ProgramCalls.put("{}").then().statusCode(200);
+        ProgramCalls.putProgram("{}").then().statusCode(200);
         hold("cluster:" + cluster);
 
         assertThat(kept(cluster, next(GATE))).isPresent();
@@ -136,7 +136,7 @@ class StepGuardTest {
     }
 
     private void program(String more) {
-        ProgramCalls.put("waves: [{name: one, clusters: [" + cluster + "]}, {name: two, clusters: [" + other + "]}]\n"
+        ProgramCalls.putProgram("waves: [{name: one, clusters: [" + cluster + "]}, {name: two, clusters: [" + other + "]}]\n"
                         + more)
                 .then()
                 .statusCode(200);
@@ -146,8 +146,8 @@ class StepGuardTest {
         holds.setHold(HoldScope.parse(scope), "look", Optional.empty(), false, ANN);
     }
 
-    private Optional<String> kept(ClusterName moving, UpcomingStep ahead) {
-        return inTransaction(() -> guard.findWithholdReason(run(moving, new RunState.Running(0)), ahead, clock.instant()));
+    private Optional<String> kept(ClusterName moving, UpcomingStep upcomingStep) {
+        return inTransaction(() -> guard.findWithholdReason(run(moving, new RunState.Running(0)), upcomingStep, clock.instant()));
     }
 
     private static UpcomingStep next(Step step) {

@@ -44,8 +44,8 @@ class ChoicesTest {
 
     @BeforeEach
     void aWaveOfOneCluster() {
-        cluster = fleet.approved(1, Duration.ofHours(1)).get(0);
-        ProgramCalls.put("waves: [{name: chosen, clusters: [" + cluster + "]}]")
+        cluster = fleet.importAndApprove(1, Duration.ofHours(1)).get(0);
+        ProgramCalls.putProgram("waves: [{name: chosen, clusters: [" + cluster + "]}]")
                 .then()
                 .statusCode(200);
     }
@@ -53,8 +53,8 @@ class ChoicesTest {
     @AfterEach
     void forgetTheProgram() {
         waves.abortWave("chosen", ANN);
-        fleet.end();
-        ProgramCalls.put("{}").then().statusCode(200);
+        fleet.endActiveRuns();
+        ProgramCalls.putProgram("{}").then().statusCode(200);
     }
 
     @Test
@@ -83,8 +83,8 @@ class ChoicesTest {
 
     @Test
     void whoWasRolledBackGoesAgainWithTheSamePlan() {
-        inTransaction(() -> fleet.start(cluster, "chosen"));
-        fleet.end();
+        inTransaction(() -> fleet.startRun(cluster, "chosen"));
+        fleet.endActiveRuns();
         assertThat(phase()).isEqualTo(Phase.ROLLED_BACK);
 
         choices.retryCluster(cluster, ANN);

@@ -24,7 +24,7 @@ class TimelineTest {
 
     @Test
     void halfwayThroughSomeHaveMovedAndTheOthersAreExpected() {
-        Timeline timeline = Midway.of(NOW, 10);
+        Timeline timeline = MidwayTimeline.buildAt(NOW, 10);
 
         assertThat(timeline.clusters().map(Timeline.Bar::progress))
                 .contains(Progress.MOVED, Progress.MOVING, Progress.EXPECTED);
@@ -42,7 +42,7 @@ class TimelineTest {
     void expectedDaysAreACalendarThatOthersCanRead() {
         Span view = new Span(NOW, NOW.plus(Duration.ofDays(30)));
 
-        List<CalendarEntry> entries = CalendarEntry.listInRange(Midway.of(NOW, 1), view);
+        List<CalendarEntry> entries = CalendarEntry.listInRange(MidwayTimeline.buildAt(NOW, 1), view);
         ICalendar calendar = Biweekly.parse(CalendarFeed.render(entries, NOW)).first();
 
         assertThat(entries)

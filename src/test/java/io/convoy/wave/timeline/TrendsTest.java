@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(PostgresForTests.class)
 class TrendsTest {
 
-    private final TrendStore trends;
+    private final TrendStore trendStore;
     private final TrendMonitor monitor;
     private final PretendedFleet fleet;
     private final Clock clock;
 
-    TrendsTest(TrendStore trends, TrendMonitor monitor, PretendedFleet fleet, Clock clock) {
-        this.trends = trends;
+    TrendsTest(TrendStore trendStore, TrendMonitor monitor, PretendedFleet fleet, Clock clock) {
+        this.trendStore = trendStore;
         this.monitor = monitor;
         this.fleet = fleet;
         this.clock = clock;
@@ -39,25 +39,25 @@ class TrendsTest {
 
     @AfterEach
     void forget() {
-        ProgramCalls.put("{}").then().statusCode(200);
-        trends.recordSample(clock.instant().plus(Duration.ofDays(9)), Optional.empty(), List.of());
+        ProgramCalls.putProgram("{}").then().statusCode(200);
+        trendStore.recordSample(clock.instant().plus(Duration.ofDays(9)), Optional.empty(), List.of());
     }
 
     @Test
     void pagesCompareTheProgramWithHowItStoodInTheLastWeek() {
-        ProgramCalls.put("limits: {clusters: 2}\nwaves: [{name: trend, clusters: "
-                        + fleet.approved(1, Duration.ofHours(1)) + "}]")
+        ProgramCalls.putProgram("limits: {clusters: 2}\nwaves: [{name: trend, clusters: "
+                        + fleet.importAndApprove(1, Duration.ofHours(1)) + "}]")
                 .then()
                 .statusCode(200);
         String limit = get("/api/v1/program/progress/limits").path("items[0].limit");
         Instant now = clock.instant();
         Instant lately = now.minus(Duration.ofDays(6));
-        trends.recordSample(
+        trendStore.recordSample(
                 now.minus(Duration.ofDays(8)),
                 Optional.of(now.minus(Duration.ofDays(1))),
                 List.of(new LimitUse(limit, 2, 2)));
-        trends.recordSample(lately, Optional.of(now.plus(Duration.ofDays(90))), List.of(new LimitUse(limit, 2, 2)));
-        trends.recordSample(lately, Optional.empty(), List.of(new LimitUse(limit, 1, 2)));
+        trendStore.recordSample(lately, Optional.of(now.plus(Duration.ofDays(90))), List.of(new LimitUse(limit, 2, 2)));
+        trendStore.recordSample(lately, Optional.empty(), List.of(new LimitUse(limit, 1, 2)));
 
         monitor.recordSample();
 

@@ -1,0 +1,54 @@
+package io.convoy.provision;
+
+import io.convoy.execution.run.DriftChecker;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates the server's real handler for deleting nodes, with the collaborators that a test supplies. */
+public final class RetireHandlerFactory {
+
+    private RetireHandlerFactory() {}
+
+    public static StatelessHandler<RetireNodes> create(
+            Provisioner provisioner, NodeMembershipCheck membershipCheck, DriftChecker driftChecker) {
+        return new RetireNodesHandler(
+                new ProvisionerSelector(() -> provisioner), new NoDelaySettings(), new NodeDeletionGuard(List.of(membershipCheck), driftChecker));
+    }
+
+    record NoDelaySettings() implements ProvisionSettings {
+
+        @Override
+        public String adapter() {
+            return "fake";
+        }
+
+        @Override
+        public Optional<List<String>> command() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Map<String, NamedProvisioner> provisioners() {
+            return Map.of();
+        }
+
+        @Override
+        public Duration commandTimeout() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public Duration connectTimeout() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public Duration askAgain() {
+            return Duration.ZERO;
+        }
+    }
+}

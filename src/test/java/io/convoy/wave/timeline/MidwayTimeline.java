@@ -1,0 +1,64 @@
+package io.convoy.wave.timeline;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.times.Span;
+import io.convoy.simulation.run.RandomnessModel;
+import io.convoy.simulation.run.Program2023;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.simulation.run.SimulationResult;
+import io.convoy.simulation.run.Simulator;
+import io.convoy.wave.people.SimulationStart;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Builds the timeline of the sample program of 2023 at a given moment, assuming that it has gone as expected until
+ * then.
+ */
+public final class MidwayTimeline {
+
+    private MidwayTimeline() {}
+
+    /**
+     * Returns the timeline at {@code now}.
+     *
+     * @param simulationCount the number of simulations for the forecast of the remaining work
+     */
+    public static Timeline buildAt(Instant now, int simulationCount) {
+        Scenario wholeProgram = Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC);
+        SimulationResult simulation = Simulator.simulate(wholeProgram, 1);
+        ProgramRoster roster = wholeProgram.roster();
+        List<ClusterProgress> progressList = new ArrayList<>();
+        Map<ClusterName, Instant> runStarts = new HashMap<>();
+        for (ProgramMember member : roster.members()) {
+            simulation.startOf(member).filter(now::isAfter).ifPresent(start -> runStarts.put(member.cluster(), start));
+            progressList.add(progressAt(member, simulation, now));
+        }
+        ProgramSituation situation = new ProgramSituation(progressList, wholeProgram.initialSituation().waves(), List.of(), now);
+        Scenario remainingProgram = Scenario.fromSituation(roster, situation, wholeProgram.schedules(), RandomnessModel.DEFAULT);
+        SimulationStart simulationStart =
+                new SimulationStart(remainingProgram, Program2023.fleet(Program2023.program().durationModelOrDefault()));
+        return new TimelineBuilder(roster, situation, runStarts, Optional.of(simulationStart.forecast(simulationCount)))
+                .build(new Span(now, now.plusSeconds(86_400 * 14)));
+    }
+
+    private static ClusterProgress progressAt(ProgramMember member, SimulationResult simulation, Instant now) {
+        Optional<Instant> endTime = simulation.endOf(member).filter(now::isAfter);
+        if (endTime.isPresent()) {
+            return ClusterProgress.of(Phase.SUCCEEDED, endTime.get());
+        }
+        return simulation.startOf(member)
+                .filter(now::isAfter)
+                .map(start -> ClusterProgress.of(Phase.MOVING, start))
+                .orElseGet(() -> ClusterProgress.notStarted(Optional.empty()));
+    }
+}
