@@ -125,7 +125,7 @@ public final class HostileServer implements AutoCloseable {
         try {
             server.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("A port stays open", e);
+            throw new UncheckedIOException("The server socket cannot be closed", e);
         }
     }
 }

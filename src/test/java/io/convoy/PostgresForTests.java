@@ -50,7 +50,7 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
             } catch (IOException e) {
                 throw new UncheckedIOException("PostgreSQL for the tests does not start", e);
             } catch (SQLException e) {
-                throw new IllegalStateException("PostgreSQL for the tests lets nobody in", e);
+                throw new IllegalStateException("The role and database for the tests cannot be created", e);
             }
         }
         return postgres;

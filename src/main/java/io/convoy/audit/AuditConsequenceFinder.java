@@ -36,10 +36,9 @@ public class AuditConsequenceFinder {
     }
 
     /**
-     * Returns an entry followed by its consequences.
+     * Returns an entry followed by its consequences, or an empty list if there is no entry with this sequence number.
      *
      * @param limit the maximum number of entries
-     * @return an empty list if there is no entry with this sequence number
      */
     @Transactional
     public List<AuditEntry> findConsequences(long sequence, int limit) {

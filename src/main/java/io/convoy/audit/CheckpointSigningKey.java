@@ -69,13 +69,13 @@ final class CheckpointSigningKey {
         String text = base64.encodeToString(keyPair.getPrivate().getEncoded()) + "\n"
                 + base64.encodeToString(keyPair.getPublic().getEncoded()) + "\n";
         // A crash must not leave an empty key file, so the file gets its name last. Temporary files are private.
-        Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
+        Path temporaryFile = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
         try {
-            Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(draft, file);
+            Files.writeString(temporaryFile, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(temporaryFile, file);
         } catch (FileAlreadyExistsException e) {
             // Another instance has stored its key first, and this one uses that key too.
-            Files.delete(draft);
+            Files.delete(temporaryFile);
         }
     }
 

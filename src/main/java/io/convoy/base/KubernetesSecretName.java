@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** The parts of a reference {@code kubernetes:NAMESPACE/NAME} or {@code kubernetes:NAMESPACE/NAME/KEY}. */
 public record KubernetesSecretName(String namespace, String name, Optional<String> key) {
 
-    // These are Kubernetes' own rules, so no part can change the path of the request.
+    // The pattern follows Kubernetes' own naming rules, so no part of a reference can change the path of the API
+    // request.
     private static final Pattern FORM = Pattern.compile("kubernetes:([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)"
             + "/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)(?:/([-._a-zA-Z0-9]{1,253}))?");
 
@@ -21,7 +22,7 @@ public record KubernetesSecretName(String namespace, String name, Optional<Strin
                 .orElseThrow();
     }
 
-    /** Empty for other kinds of reference, and for names that Kubernetes does not allow. */
+    /** Parses a reference. Returns empty for other kinds of reference, and for names that Kubernetes does not allow. */
     public static Optional<KubernetesSecretName> of(SecretReference reference) {
         Matcher parts = FORM.matcher(reference.value());
         return parts.matches()
@@ -34,7 +35,10 @@ public record KubernetesSecretName(String namespace, String name, Optional<Strin
         return selectValue(StoreHolder.STORE.read(namespace, name));
     }
 
-    /** Without a key, a Secret with {@code username} and {@code password} is a login, and any other must have exactly one key. */
+    /**
+     * Selects the referenced value from a Secret's data. If the reference names no key, a Secret with {@code username}
+     * and {@code password} yields {@code username:password}, and any other Secret must have exactly one key.
+     */
     String selectValue(Map<String, String> data) {
         if (key.isPresent() && data.containsKey(key.get())) {
             return data.get(key.get()).strip();
@@ -50,7 +54,10 @@ public record KubernetesSecretName(String namespace, String name, Optional<Strin
                         + ": name one of them, as in kubernetes:" + namespace + "/" + name + "/KEY");
     }
 
-    /** A pattern is {@code NAMESPACE/NAME}. A {@code *} in the name never covers Convoy's own Secrets, such as its tokens. */
+    /**
+     * Returns whether this Secret matches a {@code NAMESPACE/NAME} pattern. The name may contain one {@code *}. It
+     * matches Convoy's own Secrets, such as its tokens, only if the pattern's name starts with {@code convoy}.
+     */
     boolean matches(String pattern) {
         if (!pattern.startsWith(namespace + "/")) {
             return false;

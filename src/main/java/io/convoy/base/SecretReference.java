@@ -16,7 +16,10 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Where a secret is to be found, never the secret: {@code env:NAME}, {@code file:/path} or {@code kubernetes:namespace/name[/key]}. */
+/**
+ * A reference to a secret, which never contains the secret itself: {@code env:NAME}, {@code file:/path} or {@code
+ * kubernetes:namespace/name[/key]}.
+ */
 public record SecretReference(@JsonValue String value) {
 
     private static final Pattern FORMAT =
@@ -39,20 +42,22 @@ public record SecretReference(@JsonValue String value) {
     }
 
     /**
-     * The secret itself, without white space at its ends, for somebody who names it from outside: only what
-     * {@code convoy.secrets} of the server's configuration lets be named.
+     * Reads the secret of a user-supplied reference and strips surrounding white space. The server's {@code
+     * convoy.secrets} settings must allow the reference.
      *
-     * @param environment where {@code env:} references are looked up
-     * @throws IllegalStateException where it is not to be had; the message does not reveal whether a forbidden secret exists
+     * @param environment the variables in which {@code env:} references are looked up
+     * @throws IllegalStateException if the secret is unavailable; the message does not reveal whether a forbidden
+     *     secret exists
      */
     public String read(Map<String, String> environment) {
         return findSecret(environment::get).orElseThrow(this::createUnavailableError);
     }
 
     /**
-     * As {@link #read}, for a secret that need not be there.
+     * Reads the secret like {@link #read}, but returns empty if it is not set or not allowed.
      *
-     * @throws IllegalStateException if an allowed Kubernetes Secret cannot be read: a failed request must not count as "not set"
+     * @throws IllegalStateException if an allowed Kubernetes Secret cannot be read: a failed request must not count as
+     *     "not set"
      */
     public Optional<String> findSecret(UnaryOperator<@Nullable String> environment) {
         return isAllowed() ? findAsConfigured(environment) : Optional.empty();
@@ -67,7 +72,7 @@ public record SecretReference(@JsonValue String value) {
     public String describeHowToAllow() {
         if (isKubernetes()) {
             return KubernetesSecretName.of(this)
-                    .map(forbiddenFile -> "add " + forbiddenFile.namespace() + "/" + forbiddenFile.name() + " to convoy.secrets.kubernetes")
+                    .map(secretName -> "add " + secretName.namespace() + "/" + secretName.name() + " to convoy.secrets.kubernetes")
                     .orElse(
                             "write kubernetes:NAMESPACE/NAME or kubernetes:NAMESPACE/NAME/KEY, with names that Kubernetes allows");
         }
@@ -96,7 +101,7 @@ public record SecretReference(@JsonValue String value) {
                 : readFile(Path.of(location));
     }
 
-    /** Whether the reference names a Kubernetes Secret. */
+    /** Returns whether the reference names a Kubernetes Secret. */
     public boolean isKubernetes() {
         return value.startsWith("kubernetes:");
     }
@@ -123,15 +128,17 @@ public record SecretReference(@JsonValue String value) {
     }
 
     /**
-     * Which secrets of the server's machine may be named by those who write inventories, programs and discoveries. All that is read for
-     * them passes here, so that nobody who reads can forget to ask.
+     * The rules for which of the server's secrets users may reference in inventories, programs and discoveries. Every
+     * read of a user-supplied reference applies them, so that no caller can forget the check.
      *
-     * @param variablePatterns names of variables; one {@code *} in each stands for any text, but never for the beginning of Convoy's own
-     * @param directories whose files may be named
-     * @param forbiddenFiles files that never are: they let people into Convoy itself
-     * @param kubernetes patterns of Kubernetes Secrets, see {@link KubernetesSecretName#matches}; none by default
+     * @param variablePatterns the allowed environment variables; one {@code *} in a pattern matches any text, but never
+     *     the {@code CONVOY_} or {@code QUARKUS_} prefix of the server's own variables
+     * @param directories the directories whose files are allowed
+     * @param forbiddenFiles the files that are never allowed, because they grant access to Convoy itself
+     * @param kubernetesPatterns the allowed Kubernetes Secrets, see {@link KubernetesSecretName#matches}; none by
+     *     default
      */
-    record SecretAccessRules(List<String> variablePatterns, List<Path> directories, List<Path> forbiddenFiles, List<String> kubernetes) {
+    record SecretAccessRules(List<String> variablePatterns, List<Path> directories, List<Path> forbiddenFiles, List<String> kubernetesPatterns) {
 
         private static final List<String> DEFAULT_VARIABLE_PATTERNS =
                 List.of("*_CQL", "*_JMX", "*_KAFKA", "*_ZOOKEEPER", "*_TRUST", "*_KEYS", "*_HOOK", "*_HOOK_KEY");
@@ -141,7 +148,7 @@ public record SecretReference(@JsonValue String value) {
             variablePatterns = List.copyOf(variablePatterns);
             directories = List.copyOf(directories);
             forbiddenFiles = List.copyOf(forbiddenFiles);
-            kubernetes = List.copyOf(kubernetes);
+            kubernetesPatterns = List.copyOf(kubernetesPatterns);
         }
 
         /** Reads the rules from the {@code convoy.secrets} settings. */
@@ -170,7 +177,7 @@ public record SecretReference(@JsonValue String value) {
             }
             if (reference.isKubernetes()) {
                 return KubernetesSecretName.of(reference)
-                        .filter(forbiddenFile -> kubernetes.stream().anyMatch(forbiddenFile::matches))
+                        .filter(secretName -> kubernetesPatterns.stream().anyMatch(secretName::matches))
                         .isPresent();
             }
             return isFileAllowed(Path.of(location));

@@ -70,7 +70,7 @@ public final class GanttChart {
 
     int computeHeight() {
         int rows = timeline.waves().stream()
-                .filter(wave -> view.open().test(wave.name()))
+                .filter(wave -> view.isExpanded().test(wave.name()))
                 .mapToInt(wave -> wave.clusters().size())
                 .sum();
         return HEADER_HEIGHT + timeline.windows().size() * LANE_HEIGHT + timeline.waves().size() * WAVE_HEIGHT + rows * ROW_HEIGHT + 10;
@@ -110,17 +110,17 @@ public final class GanttChart {
     }
 
     private void drawGrid(int height) {
-        List<TimeAxis.Tick> marks = axis.ticks();
+        List<TimeAxis.Tick> ticks = axis.ticks();
         double nextTickX = Double.MAX_VALUE;
         double nextHeadingX = Double.MAX_VALUE;
         // Draw from the right. The first tick lies before the chart and is clamped to its edge, so its label is the one
         // to drop.
-        for (int index = marks.size() - 1; index >= 0; index--) {
-            TimeAxis.Tick mark = marks.get(index);
-            double x = axis.toX(mark.at());
-            svg.drawLine(mark.heading().isEmpty() ? "g-grid" : "g-grid g-major", x, HEADER_HEIGHT - 16.0, x, height);
-            nextTickX = drawLabelIfItFits("g-tick", mark.label(), x, HEADER_HEIGHT - 6.0, nextTickX);
-            nextHeadingX = drawLabelIfItFits("g-above", mark.heading(), x, 13, nextHeadingX);
+        for (int index = ticks.size() - 1; index >= 0; index--) {
+            TimeAxis.Tick tick = ticks.get(index);
+            double x = axis.toX(tick.at());
+            svg.drawLine(tick.heading().isEmpty() ? "g-grid" : "g-grid g-major", x, HEADER_HEIGHT - 16.0, x, height);
+            nextTickX = drawLabelIfItFits("g-tick", tick.label(), x, HEADER_HEIGHT - 6.0, nextTickX);
+            nextHeadingX = drawLabelIfItFits("g-above", tick.heading(), x, 13, nextHeadingX);
         }
     }
 
@@ -154,7 +154,7 @@ public final class GanttChart {
         svg.drawText("g-count", LABEL_WIDTH - 8.0, y + 17.0, migratedCount + "/" + clusters.size());
         wave.start().ifPresent(start -> drawWaveBar(wave, start, (double) migratedCount / Math.max(1, clusters.size())));
         y += WAVE_HEIGHT;
-        if (view.open().test(wave.name())) {
+        if (view.isExpanded().test(wave.name())) {
             clusters.forEach(this::drawClusterRow);
         }
     }
@@ -185,7 +185,7 @@ public final class GanttChart {
 
     private void drawClusterRow(Bar bar) {
         String name = bar.cluster().value();
-        svg.startTag("a").attribute("href", view.address().apply(name));
+        svg.startTag("a").attribute("href", view.clusterUrl().apply(name));
         svg.attribute("class", bar.critical() ? "g-row g-critical" : "g-row").endStartTag().writeTitle(describeBar(bar));
         svg.drawRect("g-hit", 0, y, WIDTH, ROW_HEIGHT);
         svg.drawText("g-name", 16, y + 12.0, truncate((bar.held() ? "‖ " : "") + name));

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  *
  * @param span the visible time range
  * @param zone the user's time zone
- * @param open tests by name whether a wave is expanded to one row per cluster
- * @param address maps a cluster's name to the URL of its page
+ * @param isExpanded tests by name whether a wave is expanded to one row per cluster
+ * @param clusterUrl maps a cluster's name to the URL of its page
  */
-public record GanttView(Span span, ZoneId zone, Predicate<String> open, UnaryOperator<String> address) {}
+public record GanttView(Span span, ZoneId zone, Predicate<String> isExpanded, UnaryOperator<String> clusterUrl) {}

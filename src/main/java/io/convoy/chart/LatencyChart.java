@@ -59,10 +59,10 @@ public final class LatencyChart {
             svg.drawLine("g-grid", LEFT_MARGIN, y, WIDTH - 10.0, y);
             svg.drawText("g-tick", 4, y + 4, AXIS_LABELS.get(decade));
         }
-        for (TimeAxis.Tick mark : axis.ticks()) {
-            if (axis.toX(mark.at()) > LEFT_MARGIN) {
-                svg.drawLine("g-grid", axis.toX(mark.at()), TOP_MARGIN, axis.toX(mark.at()), BOTTOM);
-                svg.drawText("g-tick", axis.toX(mark.at()) + 2, HEIGHT - 6.0, mark.label());
+        for (TimeAxis.Tick tick : axis.ticks()) {
+            if (axis.toX(tick.at()) > LEFT_MARGIN) {
+                svg.drawLine("g-grid", axis.toX(tick.at()), TOP_MARGIN, axis.toX(tick.at()), BOTTOM);
+                svg.drawText("g-tick", axis.toX(tick.at()) + 2, HEIGHT - 6.0, tick.label());
             }
         }
         svg.drawPolyline("g-median", points.stream().mapToDouble(this::toX).toArray(), yCoordinates(Point::median));

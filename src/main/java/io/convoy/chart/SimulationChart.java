@@ -36,18 +36,18 @@ public final class SimulationChart {
 
     private SimulationChart() {}
 
-    public static String render(DetailedSimulation rehearsal) {
-        SimulationResult outcome = rehearsal.result();
+    public static String render(DetailedSimulation simulation) {
+        SimulationResult result = simulation.result();
         Span span = new Span(
-                outcome.start(),
-                outcome.lastEnd().plus(outcome.duration().dividedBy(50)).plusSeconds(1));
+                result.start(),
+                result.lastEnd().plus(result.duration().dividedBy(50)).plusSeconds(1));
         GanttChart chart = new GanttChart(
-                toTimeline(outcome),
+                toTimeline(result),
                 new GanttView(span, ZoneOffset.UTC, wave -> true, cluster -> "#" + cluster),
-                outcome.roster().members().stream()
-                        .collect(Collectors.toMap(ProgramMember::cluster, member -> listSegments(rehearsal, member))));
-        String title = "From " + ChartTimeFormatter.formatDate(outcome.start(), ZoneOffset.UTC) + " to "
-                + ChartTimeFormatter.formatDate(outcome.lastEnd(), ZoneOffset.UTC);
+                result.roster().members().stream()
+                        .collect(Collectors.toMap(ProgramMember::cluster, member -> listSegments(simulation, member))));
+        String title = "From " + ChartTimeFormatter.formatDate(result.start(), ZoneOffset.UTC) + " to "
+                + ChartTimeFormatter.formatDate(result.lastEnd(), ZoneOffset.UTC);
         int height = LEGEND_HEIGHT + chart.computeHeight();
 
         SvgWriter header = new SvgWriter().startTag("svg").attribute("xmlns", "http://www.w3.org/2000/svg");
@@ -57,7 +57,7 @@ public final class SimulationChart {
         header.drawText("g-wave", 4, 18, title);
         int x = 390;
         for (String activity : LEGEND) {
-            header.drawRect(toStyle(activity), x, 9, 10, 10);
+            header.drawRect(toCssClass(activity), x, 9, 10, 10);
             header.drawText("g-legend", x + 14.0, 18, activity);
             x += 34 + activity.length() * 6;
         }
@@ -65,43 +65,43 @@ public final class SimulationChart {
         return header + chart.render(title) + "</g></svg>\n";
     }
 
-    private static Timeline toTimeline(SimulationResult outcome) {
-        List<Wave> waves = outcome.roster().program().waves().stream()
-                .map(wave -> toWave(outcome, wave.name()))
+    private static Timeline toTimeline(SimulationResult result) {
+        List<Wave> waves = result.roster().program().waves().stream()
+                .map(wave -> toWave(result, wave.name()))
                 .toList();
-        List<Lane> freezes = outcome.roster().program().freezes().stream()
+        List<Lane> freezes = result.roster().program().freezes().stream()
                 .map(freeze -> new Lane(
                         freeze.name(), freeze.select().map(Object::toString), freeze.reason(), List.of(freeze.span())))
                 .toList();
         // A simulation has no present, so the line for "now" is put before the chart.
-        Instant now = outcome.start().minusSeconds(1);
+        Instant now = result.start().minusSeconds(1);
         return new Timeline(now, Optional.empty(), Outcome.UNKNOWN, waves, List.of(), freezes, List.of());
     }
 
-    private static Wave toWave(SimulationResult outcome, String name) {
-        List<Bar> bars = outcome.roster().members().stream()
+    private static Wave toWave(SimulationResult result, String name) {
+        List<Bar> bars = result.roster().members().stream()
                 .filter(member -> member.wave().name().equals(name))
-                .sorted(Comparator.comparing(member -> outcome.startOf(member).orElse(Instant.MAX)))
+                .sorted(Comparator.comparing(member -> result.startOf(member).orElse(Instant.MAX)))
                 .map(member -> new Bar(
                         member.cluster(),
-                        outcome.endOf(member).isPresent() ? Progress.MOVED : Progress.NEVER,
-                        outcome.startOf(member),
-                        new Outcome(outcome.endOf(member), outcome.endOf(member)),
+                        result.endOf(member).isPresent() ? Progress.MOVED : Progress.NEVER,
+                        result.startOf(member),
+                        new Outcome(result.endOf(member), result.endOf(member)),
                         Optional.empty(),
                         Optional.empty(),
                         false,
                         false,
                         Optional.empty()))
                 .toList();
-        return new Wave(name, WaveState.STARTED, new Outcome(outcome.waveCompletionTime(name), outcome.waveCompletionTime(name)), bars);
+        return new Wave(name, WaveState.STARTED, new Outcome(result.waveCompletionTime(name), result.waveCompletionTime(name)), bars);
     }
 
-    private static List<Segment> listSegments(DetailedSimulation rehearsal, ProgramMember member) {
-        Stream<Segment> soak = rehearsal.result().endOf(member).stream()
+    private static List<Segment> listSegments(DetailedSimulation simulation, ProgramMember member) {
+        Stream<Segment> soak = simulation.result().endOf(member).stream()
                 .filter(end -> !member.wave().clusterSoakDuration().isZero())
-                .map(end -> new Segment(end, end.plus(member.wave().clusterSoakDuration()), toStyle("soak")));
-        Stream<Segment> steps = rehearsal.stretches().getOrDefault(member.cluster(), List.of()).stream()
-                .map(stretch -> new Segment(stretch.from(), stretch.to(), toStyle(toActivity(stretch.what()))));
+                .map(end -> new Segment(end, end.plus(member.wave().clusterSoakDuration()), toCssClass("soak")));
+        Stream<Segment> steps = simulation.segments().getOrDefault(member.cluster(), List.of()).stream()
+                .map(interval -> new Segment(interval.from(), interval.to(), toCssClass(toActivity(interval.activity()))));
         return Stream.concat(soak, steps).toList();
     }
 
@@ -116,7 +116,7 @@ public final class SimulationChart {
         };
     }
 
-    private static String toStyle(String activity) {
+    private static String toCssClass(String activity) {
         return "g-" + activity.replace(' ', '-');
     }
 }

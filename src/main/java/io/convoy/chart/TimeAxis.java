@@ -37,13 +37,13 @@ final class TimeAxis {
         private final DateTimeFormatter labelFormat;
         private final DateTimeFormatter headingFormat;
 
-        TickScale(Duration length, String label, String heading) {
-            this.interval = length;
+        TickScale(Duration interval, String label, String heading) {
+            this.interval = interval;
             this.labelFormat = DateTimeFormatter.ofPattern(label, Locale.ENGLISH);
             this.headingFormat = DateTimeFormatter.ofPattern(heading, Locale.ENGLISH);
         }
 
-        ZonedDateTime first(ZonedDateTime from) {
+        ZonedDateTime firstTick(ZonedDateTime from) {
             ZonedDateTime day = from.truncatedTo(ChronoUnit.DAYS);
             return switch (this) {
                 case HOUR -> from.truncatedTo(ChronoUnit.HOURS);
@@ -119,7 +119,7 @@ final class TimeAxis {
         UnaryOperator<ZonedDateTime> next = scale.next();
         List<Tick> ticks = new ArrayList<>();
         String previousHeading = "";
-        for (ZonedDateTime at = scale.first(span.from().atZone(zone));
+        for (ZonedDateTime at = scale.firstTick(span.from().atZone(zone));
                 at.toInstant().isBefore(span.to());
                 at = next.apply(at)) {
             if (next.apply(at).toInstant().isAfter(span.from())) {

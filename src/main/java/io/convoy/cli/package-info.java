@@ -1,4 +1,4 @@
-/** The command line: an HTTP client of the API, and the server's start. */
+/** The command line, which calls the server's HTTP API and can also start the server. */
 @NullMarked
 package io.convoy.cli;
 

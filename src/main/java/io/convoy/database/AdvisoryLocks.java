@@ -12,11 +12,11 @@ public final class AdvisoryLocks {
     private AdvisoryLocks() {}
 
     /** Does the work under the lock, in a new transaction. Returns empty at once if the lock is taken. */
-    public static <T> Optional<T> tryWithLock(EntityManager entities, String key, Duration timeout, Callable<T> work) {
+    public static <T> Optional<T> tryWithLock(EntityManager entityManager, String key, Duration timeout, Callable<T> work) {
         return QuarkusTransaction.requiringNew()
                 .timeout((int) timeout.toSeconds())
                 .call(() -> {
-                    Object locked = entities.createNativeQuery(
+                    Object locked = entityManager.createNativeQuery(
                                     "select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
                             .setParameter("key", key)
                             .getSingleResult();

@@ -81,7 +81,7 @@ public class DatabaseClock extends Clock {
             resultSet.next();
             synchronize(resultSet.getObject(1, OffsetDateTime.class).toInstant(), requestNanos);
         } catch (SQLException e) {
-            throw new IllegalStateException("The database does not tell the time", e);
+            throw new IllegalStateException("The current time cannot be read from the database", e);
         }
         return java.util.Objects.requireNonNull(lastSample.get());
     }

@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 
-/** Marks a database that {@code convoy restore} has loaded and on which no server has started since. It is no part of any migration. */
+/**
+ * Marks a database that {@code convoy restore} has loaded and on which no server has started since. The marker is a
+ * table that no Flyway migration manages.
+ */
 public final class RestoreMarker {
 
     private RestoreMarker() {}

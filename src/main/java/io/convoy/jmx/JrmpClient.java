@@ -155,7 +155,7 @@ final class JrmpClient {
                     readObject();
                 }
             } catch (ClassNotFoundException e) {
-                throw new IOException("A remote object with sockets of its own", e);
+                throw new IOException("The remote object uses an unknown socket factory", e);
             }
             throw new ReferenceFound(port, ObjID.read(this));
         }

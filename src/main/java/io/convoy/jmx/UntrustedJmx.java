@@ -91,13 +91,13 @@ public final class UntrustedJmx {
         }
         RemoteReference server = new JrmpClient(address, registrySockets)
                 .callForReference(port, new ObjID(ObjID.REGISTRY_ID), JrmpClient.Method.LOOKUP, "jmxrmi");
-        JrmpClient remoteCall = new JrmpClient(address, sockets);
-        JMXConnector connector = new RMIConnector(new ServerStub(remoteCall, server, sockets), createEnvironment(credentials));
+        JrmpClient jrmpClient = new JrmpClient(address, sockets);
+        JMXConnector connector = new RMIConnector(new ServerStub(jrmpClient, server, sockets), createEnvironment(credentials));
         connector.connect();
         return connector;
     }
 
-    private record ServerStub(JrmpClient remoteCall, RemoteReference server, HostSockets sockets)
+    private record ServerStub(JrmpClient jrmpClient, RemoteReference server, HostSockets sockets)
             implements RMIServer {
 
         @Override
@@ -108,7 +108,7 @@ public final class UntrustedJmx {
         @Override
         public RMIConnection newClient(Object credentials) throws IOException {
             RemoteReference connection =
-                    remoteCall.callForReference(server.port(), server.id(), JrmpClient.Method.NEW_CLIENT, credentials);
+                    jrmpClient.callForReference(server.port(), server.id(), JrmpClient.Method.NEW_CLIENT, credentials);
             return new RMIConnectionImpl_Stub(connection.toRemoteRef(sockets));
         }
     }

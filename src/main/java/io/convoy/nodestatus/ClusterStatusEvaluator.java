@@ -60,25 +60,25 @@ class ClusterStatusEvaluator {
     }
 
     private ClusterStatus evaluateAndVersion(ClusterName cluster, StatusStore.StoredStatus stored, Instant now) {
-        Verdict assessment = Verdict.of(stored.observation(), permissions.permissionFor(cluster), now, config.timeToLive());
-        String fingerprint = assessment.fingerprint();
+        Verdict verdict = Verdict.of(stored.observation(), permissions.permissionFor(cluster), now, config.timeToLive());
+        String fingerprint = verdict.fingerprint();
         if (stored.fingerprint().equals(fingerprint)) {
-            return toClusterStatus(cluster, stored.version(), stored, assessment);
+            return toClusterStatus(cluster, stored.version(), stored, verdict);
         }
         return store.tryIncrementVersion(cluster, stored.version(), fingerprint)
-                ? toClusterStatus(cluster, stored.version() + 1, stored, assessment)
+                ? toClusterStatus(cluster, stored.version() + 1, stored, verdict)
                 : evaluateAndVersion(cluster, store.findOrCreate(cluster), now);
     }
 
-    private ClusterStatus toClusterStatus(ClusterName cluster, long version, StatusStore.StoredStatus stored, Verdict assessment) {
+    private ClusterStatus toClusterStatus(ClusterName cluster, long version, StatusStore.StoredStatus stored, Verdict verdict) {
         return new ClusterStatus(
                 cluster,
                 version,
                 stored.observation().asOf(),
                 config.timeToLive(),
-                assessment.fullyAvailable(),
-                assessment.schemaChanges(),
-                assessment.nodes());
+                verdict.fullyAvailable(),
+                verdict.schemaChanges(),
+                verdict.nodes());
     }
 
     /** Returns whether the cluster's last observation is within its time to live. */

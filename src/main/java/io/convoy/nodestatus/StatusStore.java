@@ -112,7 +112,7 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
         try {
             return json.writeValueAsString(observation);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("An observation can be written as JSON", e);
+            throw new IllegalStateException("Could not write the observation as JSON", e);
         }
     }
 

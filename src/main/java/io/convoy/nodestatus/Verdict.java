@@ -67,7 +67,7 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
         return unavailableNodes.size() + " of " + memberCount + " nodes are not fully available: " + nodeList + suffix;
     }
 
-    /** Returns a digest that is equal for assessments that clients cannot distinguish, ignoring estimated times. */
+    /** Returns a digest that is equal for verdicts that clients cannot distinguish, ignoring estimated times. */
     String fingerprint() {
         List<NodeStatus> stableNodes = nodes.stream().map(NodeStatus::withoutEstimate).toList();
         return Digest.of(new Verdict(fullyAvailable, schemaChanges, stableNodes).toString())

@@ -23,11 +23,11 @@ public class NodeDeletionGuard {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final List<NodeMembershipCheck> membershipChecks;
-    private final DriftChecker changes;
+    private final DriftChecker driftChecker;
 
-    public NodeDeletionGuard(@All List<NodeMembershipCheck> membershipChecks, DriftChecker changes) {
+    public NodeDeletionGuard(@All List<NodeMembershipCheck> membershipChecks, DriftChecker driftChecker) {
         this.membershipChecks = membershipChecks;
-        this.changes = changes;
+        this.driftChecker = driftChecker;
     }
 
     /** Returns the outcome that currently prevents the step, or empty if its nodes may be deleted. */
@@ -50,7 +50,7 @@ public class NodeDeletionGuard {
     }
 
     private Optional<Outcome> checkDrift(StepContext context) {
-        List<Difference> differences = changes.findUnacceptedDrift(context.run());
+        List<Difference> differences = driftChecker.findUnacceptedDrift(context.run());
         return differences.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Outcome.Blocked("No node was deleted. " + Difference.describeDrift(differences), RECHECK_INTERVAL));

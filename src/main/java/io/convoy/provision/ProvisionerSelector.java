@@ -14,8 +14,8 @@ public final class ProvisionerSelector {
     }
 
     /** Uses one provisioner for all clusters. */
-    public ProvisionerSelector(Supplier<Provisioner> provisioner) {
-        this.byCluster = any -> provisioner.get();
+    public ProvisionerSelector(Supplier<Provisioner> provisionerSupplier) {
+        this.byCluster = any -> provisionerSupplier.get();
     }
 
     public static ProvisionerSelector selectedBy(Function<Cluster, Provisioner> selection) {

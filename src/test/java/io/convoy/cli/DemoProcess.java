@@ -36,7 +36,7 @@ final class DemoProcess {
     }
 
     private static String awaitSuccess(Process demo) throws IOException, InterruptedException {
-        // On this signal the demo stops its own servers, which also closes its output.
+        // On SIGTERM the demo stops its own servers, which also closes its output.
         CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
         List<String> outputLines = new ArrayList<>();
         try (BufferedReader output = demo.inputReader()) {

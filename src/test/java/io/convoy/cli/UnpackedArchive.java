@@ -28,7 +28,10 @@ record UnpackedArchive(Path root, Path link) {
         return new UnpackedArchive(root, link);
     }
 
-    /** The command runs outside the checkout and the installation, and finds Java through {@code JAVA_HOME}. */
+    /**
+     * Returns a Convoy command that runs outside the checkout and the installation, and finds Java through {@code
+     * JAVA_HOME}.
+     */
     ProcessBuilder command(String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(link.toString())
                 .directory(link.toAbsolutePath().resolveSibling("").toFile())

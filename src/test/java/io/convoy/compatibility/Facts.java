@@ -7,17 +7,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares two descriptions of an interface.
+ * Compares two descriptions of an interface, each a set of facts, to find breaking changes.
  *
- * <p>A fact is a path such as {@code convoy > plan > --out > :value}. A last segment that starts with {@code !} is a demand on the
- * caller or on stored data. Every other fact is a promise.
+ * <p>A fact is a path such as {@code convoy > plan > --out > :value}. If its last segment starts with {@code !}, it is
+ * a demand: a requirement on the caller or on stored data. Every other fact is a promise: a feature on which callers
+ * may rely.
  */
 final class Facts {
     private static final String SEPARATOR = " > ";
 
     private Facts() {}
 
-    /** Lists the promises that are gone, and the new demands on things that the release already had. */
+    /**
+     * Lists the breaking changes: features that were removed, and new requirements on features that the release already
+     * had.
+     */
     static List<String> findBreaks(Collection<String> released, Collection<String> current) {
         Set<String> before = withAncestors(released);
         Set<String> after = withAncestors(current);

@@ -49,7 +49,7 @@ import picocli.CommandLine.Model.ArgSpec;
  * are not public by their roles, because their names differ between releases.
  */
 final class InterfaceDescription {
-    /** A whole string constant of a class file: its tag, its length and its text. */
+    /** Matches a setting's name in a string constant of a class file, including the constant's tag and length. */
     private static final Pattern SETTING = Pattern.compile(
             "\\x01\\x00(.)(\\{?(convoy\\.[a-z.-]+|CONVOY_[A-Z_]+)(?::([^}\\x00]*))?}?)", Pattern.DOTALL);
 
@@ -187,7 +187,7 @@ final class InterfaceDescription {
     /** Lists the JSON of plans, of each kind of step, and of each step's memory. */
     SortedSet<String> listStoredTypes() {
         SortedSet<String> facts = new TreeSet<>();
-        ObjectMapper plans = findMapperBeside(ChangePlan.class);
+        ObjectMapper plans = findMapperInFeatureOf(ChangePlan.class);
         addType(facts, "plan", plans, plans.constructType(ChangePlan.class), Set.of(Step.class));
         for (NamedType step : findSubtypes(plans, Step.class)) {
             addType(facts, "step " + step.getName(), plans, plans.constructType(step.getType()), Set.of());
@@ -196,11 +196,11 @@ final class InterfaceDescription {
         return facts;
     }
 
-    /** Returns the type of the memory by the step's tag, for the handlers that remember something. */
+    /** Returns the type of the step memory by the step's tag, for the handlers that have a memory. */
     Map<String, Class<?>> findMemoryTypesByStep() {
         Map<Class<?>, List<Class<?>>> handlers = findHandlers();
         Map<String, Class<?>> types = new TreeMap<>();
-        for (NamedType step : findSubtypes(findMapperBeside(ChangePlan.class), Step.class)) {
+        for (NamedType step : findSubtypes(findMapperInFeatureOf(ChangePlan.class), Step.class)) {
             handlers.getOrDefault(step.getType(), List.of()).stream()
                     .filter(memory -> memory.getRecordComponents().length > 0)
                     .forEach(memory -> types.put(step.getName(), memory));
@@ -209,14 +209,14 @@ final class InterfaceDescription {
     }
 
     void addMemoryType(Set<String> facts, String path, Type type) {
-        ObjectMapper mapper = findMapperBeside(StepHandler.class);
+        ObjectMapper mapper = findMapperInFeatureOf(StepHandler.class);
         addType(facts, path, mapper, mapper.constructType(type), Set.of());
     }
 
     /** Returns the memory's type for each type of step that has a handler. The first release had no such types. */
     Map<Class<?>, List<Class<?>>> findHandlers() {
         Map<Class<?>, List<Class<?>>> handlers = new HashMap<>();
-        ObjectMapper mapper = findMapperBeside(ChangePlan.class);
+        ObjectMapper mapper = findMapperInFeatureOf(ChangePlan.class);
         for (Class<?> type : findClassesMentioning("stepType")) {
             if (StepHandler.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())) {
                 List<Class<?>> arguments = Stream.of(mapper.constructType(type).findTypeParameters(StepHandler.class))
@@ -228,10 +228,10 @@ final class InterfaceDescription {
         return handlers;
     }
 
-    /** Finds the static JSON mapper in the top-level package of a class. */
-    private ObjectMapper findMapperBeside(Class<?> neighbour) {
-        String prefix = neighbour.getName().replaceFirst("^((\\w+\\.){3}).*", "$1");
-        return mappers.computeIfAbsent(neighbour, unused -> classFiles.keySet().stream()
+    /** Finds the static JSON mapper in the feature package to which the class belongs. */
+    private ObjectMapper findMapperInFeatureOf(Class<?> featureClass) {
+        String prefix = featureClass.getName().replaceFirst("^((\\w+\\.){3}).*", "$1");
+        return mappers.computeIfAbsent(featureClass, unused -> classFiles.keySet().stream()
                 .filter(name -> name.startsWith(prefix))
                 .filter(name -> Objects.requireNonNull(classFiles.get(name)).contains("JsonMapper"))
                 .flatMap(name -> Stream.of(load(name).getDeclaredFields()))

@@ -31,7 +31,7 @@ record Release(String name) {
         return ROOT.resolve("releases").resolve(name).resolve(file);
     }
 
-    /** Returns an empty text for an interface that the release did not have. */
+    /** Reads a recorded file. The text is empty if the release did not have that interface. */
     String read(String file) {
         try {
             return Files.exists(file(file)) ? Files.readString(file(file)) : "";
@@ -74,7 +74,10 @@ record Release(String name) {
                 .toList();
     }
 
-    /** A {@code *} matches any text, and {@code (a|b)} either word. The values after a path need not be given. */
+    /**
+     * Compiles a line of {@code differences.txt}, in which {@code *} matches any text and {@code (a|b)} either word.
+     * The values after a path are optional.
+     */
     private static Pattern compileGlob(String line) {
         String regex = line.chars()
                 .mapToObj(character -> switch (character) {

@@ -60,10 +60,10 @@ final class SchemaFacts {
         facts.add(path);
         for (JsonNode reference : operation.path("parameters")) {
             JsonNode parameter = resolve(reference);
-            String place = parameter.path("in").asText();
-            if (!place.equals("path")) {
+            String location = parameter.path("in").asText();
+            if (!location.equals("path")) {
                 String name =
-                        path + " > " + place + " " + parameter.path("name").asText();
+                        path + " > " + location + " " + parameter.path("name").asText();
                 addRequired(name, parameter);
                 addSchema(name, parameter.path("schema"), Direction.REQUEST, Set.of());
             }
@@ -120,7 +120,7 @@ final class SchemaFacts {
         (types.isTextual() ? Stream.of(types) : elements(types))
                 .map(JsonNode::asText)
                 .forEach(type -> {
-                    // A caller must cope with a null in an answer, so there it is a demand.
+                    // A nullable value in a response is a requirement on the caller, which must handle it.
                     boolean isDemand = type.equals("null") && direction == Direction.ANSWER;
                     facts.add(path + (isDemand ? " > !" : " > :") + type);
                 });

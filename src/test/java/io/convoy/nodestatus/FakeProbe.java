@@ -15,10 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Nodes that exist only here, for clusters whose name begins with {@code fake}: all run unless a test says otherwise.
+ * Reports fake nodes for clusters whose name begins with {@code fake}. All nodes are running unless a test changes
+ * that.
  *
- * <p>All other clusters refuse connections. Otherwise the real probes would try the made-up addresses of every cluster that a test has
- * asked about, every two seconds until the last test has ended.
+ * <p>All other clusters refuse connections. Otherwise the real probes would try the made-up addresses of every cluster
+ * that a test has asked about, every two seconds until the last test has ended.
  */
 @Priority(100)
 @ApplicationScoped

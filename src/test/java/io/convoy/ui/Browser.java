@@ -113,7 +113,7 @@ final class Browser implements AutoCloseable {
             page.sendText(json.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true)
                     .join();
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("A map can be written as JSON", e);
+            throw new IllegalArgumentException("The DevTools command cannot be serialised", e);
         }
         return response.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
@@ -220,7 +220,7 @@ final class Browser implements AutoCloseable {
                     errors.add(messageJson.path("params").toString());
                 }
             } catch (JsonProcessingException e) {
-                throw new IllegalStateException("Chromium speaks JSON", e);
+                throw new IllegalStateException("Chromium sent invalid JSON", e);
             }
         }
     }

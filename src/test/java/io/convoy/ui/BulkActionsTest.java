@@ -143,7 +143,7 @@ class BulkActionsTest {
 
         refused.then()
                 .statusCode(412)
-                .body(containsString(another + " was not chosen then"))
+                .body(containsString(another + " was not selected in the preview"))
                 .body(containsString(views + ": It is skipped already"))
                 .body(containsString(">later</textarea>"));
         get("/api/v1/audit?subject=" + orders).then().body(not(containsString("cluster.skipped")));

@@ -77,30 +77,30 @@ public final class BankDemoCluster implements DemoCluster {
         settings.put("materialized_views_enabled", "true");
         lab.directory().setMachineImage(CLUSTER, key.nodeSecrets());
         lab.defineCassandraCluster(CLUSTER, SOURCE_LAYOUT.withSettings(settings).orders()).start();
-        LabAccounts.createRoles(operatorRoute());
+        LabAccounts.createRoles(operatorClientConfig());
     }
 
     @Override
     public void loadData(ByteSize dataSize) {
         DataLoader.load(
-                operatorRoute(),
+                operatorClientConfig(),
                 new DataLoadSpec(List.of(KeyspaceLayout.inDatacenter("statements", SOURCE_LAYOUT.datacenter(), 3)), dataSize),
                 progress -> {});
-        BankTables.create(operatorRoute());
+        BankTables.create(operatorClientConfig());
     }
 
     @Override
     public DemoWorkload startWorkload(ConvoyClient client) {
-        BankWorkload workload = new BankWorkload(new BankClient(), applicationRoute(SOURCE_LAYOUT), applicationRoute(TARGET_LAYOUT));
-        workload.client().start(workload.sourceRoute());
+        BankWorkload workload = new BankWorkload(new BankClient(), applicationClientConfig(SOURCE_LAYOUT), applicationClientConfig(TARGET_LAYOUT));
+        workload.client().start(workload.sourceConfig());
         return workload;
     }
 
-    private CqlClientConfig operatorRoute() {
+    private CqlClientConfig operatorClientConfig() {
         return LabAccounts.operatorLogin(SOURCE_LAYOUT.addresses(), SOURCE_LAYOUT.datacenter()).withKey(key);
     }
 
-    private CqlClientConfig applicationRoute(DatacenterLayout layout) {
+    private CqlClientConfig applicationClientConfig(DatacenterLayout layout) {
         return LabAccounts.applicationLogin(layout.addresses(), layout.datacenter()).withKey(key);
     }
 
@@ -108,26 +108,26 @@ public final class BankDemoCluster implements DemoCluster {
      * The bank's clients. They use lightweight transactions, so they stop in one datacenter before they start in the
      * other.
      */
-    private record BankWorkload(BankClient client, CqlClientConfig sourceRoute, CqlClientConfig targetRoute) implements DemoWorkload {
+    private record BankWorkload(BankClient client, CqlClientConfig sourceConfig, CqlClientConfig targetConfig) implements DemoWorkload {
 
         @Override
         public void startPhase(String name) {}
 
         @Override
         public void cutOver() {
-            client.start(targetRoute);
+            client.start(targetConfig);
         }
 
         @Override
         public void cutBack() {
-            client.start(sourceRoute);
+            client.start(sourceConfig);
         }
 
         @Override
         public WorkloadResult verifyAndReport(boolean rolledBack) {
-            CqlClientConfig activeRoute = rolledBack ? sourceRoute : targetRoute;
-            Optional<String> fault = client.stopAndFindFailure(activeRoute)
-                    .or(() -> BankTables.findDamage(activeRoute).stream().findFirst());
+            CqlClientConfig activeConfig = rolledBack ? sourceConfig : targetConfig;
+            Optional<String> fault = client.stopAndFindFailure(activeConfig)
+                    .or(() -> BankTables.findDamage(activeConfig).stream().findFirst());
             List<String> evidence = List.of(
                     "All " + client.acknowledgedCount() + " acknowledged transactions are there, and none was won twice",
                     "The view and the index have the rows of their table, which changed all the while",

@@ -32,36 +32,36 @@ final class CassandraDemoWorkload implements DemoWorkload {
      */
     private static final int REQUESTS_PER_SECOND = 15;
 
-    /** Drops are infrequent, because each makes every node flush every table. */
+    /** The time between table drops. It is long, because each drop makes every node flush every table. */
     private static final Duration DROP_INTERVAL = Duration.ofSeconds(12);
 
     private final CassandraWitness witness;
     private final TableDropper dropper;
-    private final CqlClientConfig sourceRoute;
-    private final Supplier<CqlClientConfig> targetRoute;
+    private final CqlClientConfig sourceConfig;
+    private final Supplier<CqlClientConfig> targetConfig;
 
     private CassandraDemoWorkload(
-            CassandraWitness witness, TableDropper dropper, CqlClientConfig sourceRoute, Supplier<CqlClientConfig> targetRoute) {
+            CassandraWitness witness, TableDropper dropper, CqlClientConfig sourceConfig, Supplier<CqlClientConfig> targetConfig) {
         this.witness = witness;
         this.dropper = dropper;
-        this.sourceRoute = sourceRoute;
-        this.targetRoute = targetRoute;
+        this.sourceConfig = sourceConfig;
+        this.targetConfig = targetConfig;
     }
 
     /**
      * Starts the clients.
      *
-     * @param sourceRoute how they reach the cluster before the migration
-     * @param targetRoute how they reach it afterwards; it is evaluated only from the cutover on
+     * @param sourceConfig how they reach the cluster before the migration
+     * @param targetConfig how they reach it afterwards; it is evaluated only from the cutover on
      */
     static CassandraDemoWorkload start(
-            ConvoyClient client, ClusterName cluster, CqlClientConfig sourceRoute, Supplier<CqlClientConfig> targetRoute) {
-        CassandraWitness witness = CassandraWitness.start(sourceRoute, REQUESTS_PER_SECOND);
+            ConvoyClient client, ClusterName cluster, CqlClientConfig sourceConfig, Supplier<CqlClientConfig> targetConfig) {
+        CassandraWitness witness = CassandraWitness.start(sourceConfig, REQUESTS_PER_SECOND);
         witness.beginPhase(ClientImpact.BASELINE_PHASE);
         String permitsPath = "/clusters/" + cluster + "/schema-permits";
         TableDropper dropper =
-                TableDropper.start(sourceRoute, (keyspace, table) -> requestPermit(client, permitsPath, table), DROP_INTERVAL);
-        return new CassandraDemoWorkload(witness, dropper, sourceRoute, targetRoute);
+                TableDropper.start(sourceConfig, (keyspace, table) -> requestPermit(client, permitsPath, table), DROP_INTERVAL);
+        return new CassandraDemoWorkload(witness, dropper, sourceConfig, targetConfig);
     }
 
     /**
@@ -94,15 +94,15 @@ final class CassandraDemoWorkload implements DemoWorkload {
 
     @Override
     public void cutOver() {
-        CqlClientConfig clientConfig = targetRoute.get();
+        CqlClientConfig clientConfig = targetConfig.get();
         witness.cutOver(clientConfig);
         dropper.cutOver(clientConfig);
     }
 
     @Override
     public void cutBack() {
-        witness.cutOver(sourceRoute);
-        dropper.cutOver(sourceRoute);
+        witness.cutOver(sourceConfig);
+        dropper.cutOver(sourceConfig);
     }
 
     /** Stops the drops and the writes, then reads all rows back, including the local copies on each of these nodes. */
@@ -113,7 +113,7 @@ final class CassandraDemoWorkload implements DemoWorkload {
 
     @Override
     public WorkloadResult verifyAndReport(boolean rolledBack) {
-        List<String> nodes = (rolledBack ? sourceRoute : targetRoute.get()).contactPoints();
+        List<String> nodes = (rolledBack ? sourceConfig : targetConfig.get()).contactPoints();
         WitnessReport report = stopAndVerify(nodes);
         DropReport dropReport = dropReport();
         ClientImpact impact = new ClientImpact("Cassandra", report.lost() + report.missedReads(), report.phases());

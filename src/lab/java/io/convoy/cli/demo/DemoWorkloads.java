@@ -23,9 +23,9 @@ final class DemoWorkloads implements AutoCloseable {
     }
 
     Map<String, DemoRunDriver> createRunDrivers(ConvoyClient client, boolean rollBack) {
-        Map<String, DemoRunDriver> runs = new LinkedHashMap<>();
-        workloadsByCluster.forEach((cluster, workload) -> runs.put(cluster.name(), new DemoRunDriver(client, cluster.name(), workload, rollBack)));
-        return runs;
+        Map<String, DemoRunDriver> drivers = new LinkedHashMap<>();
+        workloadsByCluster.forEach((cluster, workload) -> drivers.put(cluster.name(), new DemoRunDriver(client, cluster.name(), workload, rollBack)));
+        return drivers;
     }
 
     void startPhase(String name) {

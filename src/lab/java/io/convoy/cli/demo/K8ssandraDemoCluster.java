@@ -87,7 +87,7 @@ public final class K8ssandraDemoCluster implements DemoCluster {
         kubernetes = kubernetesLab;
         kubernetesLab.createSuperuserSecret(CLUSTER, LabAccounts.operatorLogin(List.of(), SOURCE_DATACENTER));
         kubernetesLab.createCluster(CLUSTER, datacenters);
-        LabAccounts.createApplication(operatorRoute());
+        LabAccounts.createApplication(operatorClientConfig());
     }
 
     @Override
@@ -95,23 +95,23 @@ public final class K8ssandraDemoCluster implements DemoCluster {
         Map<String, Integer> replicationFactors =
                 datacenters.stream().collect(Collectors.toMap(datacenter -> datacenter, datacenter -> NODE_COUNT));
         DataLoader.load(
-                operatorRoute(),
+                operatorClientConfig(),
                 new DataLoadSpec(List.of(new KeyspaceLayout.NetworkTopology("shop", replicationFactors)), dataSize),
                 progress -> {});
-        CassandraWitness.createSchema(operatorRoute(), replicationFactors);
-        TableDropper.createSchema(operatorRoute(), new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, replicationFactors));
+        CassandraWitness.createSchema(operatorClientConfig(), replicationFactors);
+        TableDropper.createSchema(operatorClientConfig(), new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, replicationFactors));
     }
 
-    CqlClientConfig operatorRoute() {
+    CqlClientConfig operatorClientConfig() {
         return LabAccounts.operatorLogin(kubernetes().findNodeAddresses(SOURCE_DATACENTER), SOURCE_DATACENTER);
     }
 
     @Override
     public DemoWorkload startWorkload(ConvoyClient client) {
-        return CassandraDemoWorkload.start(client, CLUSTER, applicationRoute(SOURCE_DATACENTER), () -> applicationRoute(TARGET_DATACENTER));
+        return CassandraDemoWorkload.start(client, CLUSTER, applicationClientConfig(SOURCE_DATACENTER), () -> applicationClientConfig(TARGET_DATACENTER));
     }
 
-    private CqlClientConfig applicationRoute(String datacenter) {
+    private CqlClientConfig applicationClientConfig(String datacenter) {
         return LabAccounts.applicationLogin(kubernetes().findNodeAddresses(datacenter), datacenter);
     }
 

@@ -51,15 +51,15 @@ public final class OrdersDemoCluster implements DemoCluster {
 
     @Override
     public void loadData(ByteSize dataSize) {
-        DataLoadSpec order = new DataLoadSpec(
+        DataLoadSpec loadSpec = new DataLoadSpec(
                 List.of(
                         KeyspaceLayout.inDatacenter("orders", SOURCE_DATACENTER, NODE_COUNT),
                         // Older clusters often still have a SimpleStrategy keyspace, which the plan converts.
                         new KeyspaceLayout.Simple("archive", NODE_COUNT)),
                 dataSize);
-        DataLoader.load(operatorRoute(), order, progress -> {});
-        CassandraWitness.createSchema(operatorRoute(), Map.of(SOURCE_DATACENTER, NODE_COUNT));
-        TableDropper.createSchema(operatorRoute(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, SOURCE_DATACENTER, NODE_COUNT));
+        DataLoader.load(operatorClientConfig(), loadSpec, progress -> {});
+        CassandraWitness.createSchema(operatorClientConfig(), Map.of(SOURCE_DATACENTER, NODE_COUNT));
+        TableDropper.createSchema(operatorClientConfig(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, SOURCE_DATACENTER, NODE_COUNT));
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class OrdersDemoCluster implements DemoCluster {
     }
 
     static CassandraDemoWorkload startClients(ConvoyClient client) {
-        return CassandraDemoWorkload.start(client, CLUSTER, sourceClientRoute(), OrdersDemoCluster::targetClientRoute);
+        return CassandraDemoWorkload.start(client, CLUSTER, sourceClientConfig(), OrdersDemoCluster::targetClientConfig);
     }
 
     static String randomPassword() {
@@ -96,18 +96,18 @@ public final class OrdersDemoCluster implements DemoCluster {
      * Returns the operator's {@code user:password}, as the value for the environment variable that the inventory names.
      */
     static String operatorSecret() {
-        return operatorRoute().user() + ":" + operatorRoute().password();
+        return operatorClientConfig().user() + ":" + operatorClientConfig().password();
     }
 
-    private static CqlClientConfig operatorRoute() {
+    private static CqlClientConfig operatorClientConfig() {
         return LabAccounts.operatorLogin(oldAddresses(), SOURCE_DATACENTER);
     }
 
-    static CqlClientConfig sourceClientRoute() {
+    static CqlClientConfig sourceClientConfig() {
         return LabAccounts.applicationLogin(oldAddresses(), SOURCE_DATACENTER);
     }
 
-    static CqlClientConfig targetClientRoute() {
+    static CqlClientConfig targetClientConfig() {
         return LabAccounts.applicationLogin(newAddresses(), TARGET_DATACENTER);
     }
 

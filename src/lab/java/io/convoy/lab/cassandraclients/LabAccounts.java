@@ -100,8 +100,8 @@ public final class LabAccounts {
             session.execute("ALTER KEYSPACE system_auth WITH replication = "
                     + new KeyspaceLayout.NetworkTopology("system_auth", replicas).replicationClause());
             // A node that has not yet seen the new replication would write roles to only one replica.
-            awaitCondition("schema that all nodes agree on", session::checkSchemaAgreement);
-            awaitCondition("reading of all replicas of the roles", () -> tryReadRolesFromAllReplicas(session));
+            awaitCondition("schema agreement", session::checkSchemaAgreement);
+            awaitCondition("a read of the roles from all replicas", () -> tryReadRolesFromAllReplicas(session));
             roleStatements.forEach(session::execute);
         }
     }
@@ -126,7 +126,7 @@ public final class LabAccounts {
      */
     private static void awaitLoginOnEveryNode(CqlClientConfig clientConfig) {
         try (CqlSession session = clientConfig.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
-            awaitCondition("login to every node", () -> session.getMetadata().getNodes().values().stream()
+            awaitCondition("a login to every node", () -> session.getMetadata().getNodes().values().stream()
                     .filter(node -> clientConfig.localDatacenter().equals(node.getDatacenter()))
                     .allMatch(node -> node.getOpenConnections() > 0));
         }
@@ -134,7 +134,7 @@ public final class LabAccounts {
 
     private static void awaitCondition(String description, BooleanSupplier condition) {
         if (!LabWaits.waitUntil(READY_TIMEOUT, condition)) {
-            throw new LabException("There was no " + description + " within " + READY_TIMEOUT.toMinutes() + " min");
+            throw new LabException("Could not confirm " + description + " within " + READY_TIMEOUT.toMinutes() + " min");
         }
     }
 
@@ -154,7 +154,7 @@ public final class LabAccounts {
                 return clientConfig.connect(CqlClientConfig.SCHEMA_TIMEOUT);
             } catch (AllNodesFailedException | AuthenticationException e) {
                 if (System.nanoTime() > deadline) {
-                    throw new LabException("Nobody can log in to " + clientConfig, e);
+                    throw new LabException("Could not log in as " + clientConfig, e);
                 }
                 LabWaits.sleepMillis(500);
             }

@@ -45,7 +45,7 @@ public record LabTlsKey(Path keyStoreFile) {
                     .start();
             String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!Files.exists(keyStoreFile)) {
-                throw new LabException("keytool made no key: " + output);
+                throw new LabException("keytool did not create a key: " + output);
             }
         } catch (IOException e) {
             throw new LabException("No key could be written to " + keyStoreFile, e);

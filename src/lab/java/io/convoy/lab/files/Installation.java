@@ -7,7 +7,10 @@ public final class Installation {
 
     private Installation() {}
 
-    /** {@code bin/convoy} passes the root of the archive or checkout. Without it, the working directory is the root. */
+    /**
+     * Resolves a path below the root of the archive or checkout, which {@code bin/convoy} passes in a system property.
+     * Without that property, the working directory is the root.
+     */
     public static Path resolve(String directory, String... names) {
         return Path.of(System.getProperty("convoy.installation", "")).resolve(Path.of(directory, names));
     }

@@ -34,7 +34,7 @@ public final class LabFiles {
         try {
             return JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("Not to be written as JSON: " + value.getClass(), e);
+            throw new IllegalArgumentException("Could not write as JSON: " + value.getClass(), e);
         }
     }
 

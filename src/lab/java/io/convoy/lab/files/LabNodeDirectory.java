@@ -62,7 +62,7 @@ public record LabNodeDirectory(Path path) {
                 Files.createDirectories(directory);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("Could not make " + path, e);
+            throw new UncheckedIOException("Could not create " + path, e);
         }
     }
 
@@ -76,7 +76,7 @@ public record LabNodeDirectory(Path path) {
                 .map(LabNodeDirectory::readTail)
                 .filter(tail -> !tail.isBlank())
                 .findFirst()
-                .orElse("It said nothing");
+                .orElse("The log is empty");
     }
 
     /** Returns the last lines of a log file, or an empty string if the file does not exist. */

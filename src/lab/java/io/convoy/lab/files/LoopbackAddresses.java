@@ -124,7 +124,7 @@ public final class LoopbackAddresses {
     public static Optional<String> describeIfNotListening(Endpoint endpoint) {
         return isListening(endpoint)
                 ? Optional.empty()
-                : Optional.of("Process runs, its port " + endpoint.port() + " does not answer yet");
+                : Optional.of("The process is running, but its port " + endpoint.port() + " does not answer yet");
     }
 
     private static boolean isFree(String address, int port) {

@@ -68,7 +68,7 @@ public final class ServerLaunchStore {
         } catch (FileAlreadyExistsException e) {
             return resolveProcess(launch).process() == null;
         } catch (IOException e) {
-            throw new UncheckedIOException("Could not void a launch of " + directory.label(), e);
+            throw new UncheckedIOException("Could not cancel a launch of " + directory.label(), e);
         }
     }
 }

@@ -86,7 +86,7 @@ final class DatacenterRebuild {
         try {
             return JSON.readTree(replication);
         } catch (JsonProcessingException e) {
-            throw new LabException(K8ssandraNames.DATACENTER_REPLICATION + " is no JSON: " + e.getOriginalMessage(), e);
+            throw new LabException(K8ssandraNames.DATACENTER_REPLICATION + " is not valid JSON: " + e.getOriginalMessage(), e);
         }
     }
 

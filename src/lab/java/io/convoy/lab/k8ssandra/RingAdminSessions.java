@@ -77,7 +77,7 @@ final class RingAdminSessions implements AutoCloseable {
                 }
             }
         }
-        throw new LabException("No node of " + ring + " lets a superuser in: " + datacenters);
+        throw new LabException("No node of " + ring + " accepts a superuser's login: " + datacenters);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class LabTopicCreator implements AutoCloseable {
             admin.createTopics(List.of(topic)).all().get();
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
-                throw new LabException("Topic " + topic.name() + " could not be made: " + e.getMessage(), e);
+                throw new LabException("Topic " + topic.name() + " could not be created: " + e.getMessage(), e);
             }
         } catch (InterruptedException e) {
             throw LabWaits.restoreInterruptAndWrap(e);

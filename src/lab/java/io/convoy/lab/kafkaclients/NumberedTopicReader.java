@@ -54,18 +54,18 @@ final class NumberedTopicReader {
         List<TopicPartition> partitions = awaitPartitions(consumer, topic);
         consumer.assign(partitions);
         consumer.seekToBeginning(partitions);
-        ReceivedRecords arrivals = new ReceivedRecords(partitions.size());
-        readUntilOffsets(consumer.endOffsets(partitions), consumer, arrivals);
-        return arrivals;
+        ReceivedRecords records = new ReceivedRecords(partitions.size());
+        readUntilOffsets(consumer.endOffsets(partitions), consumer, records);
+        return records;
     }
 
-    private static void readUntilOffsets(Map<TopicPartition, Long> endOffsets, Consumer<byte[], byte[]> consumer, ReceivedRecords arrivals) {
+    private static void readUntilOffsets(Map<TopicPartition, Long> endOffsets, Consumer<byte[], byte[]> consumer, ReceivedRecords records) {
         long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         while (!endOffsets.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue())) {
             if (System.nanoTime() > deadline) {
-                throw new LabException("The final reading did not reach the end of " + endOffsets);
+                throw new LabException("The final read did not reach the end offsets " + endOffsets);
             }
-            consumer.poll(POLL_TIMEOUT).forEach(received -> arrivals.add(NumberedRecord.of(received)));
+            consumer.poll(POLL_TIMEOUT).forEach(received -> records.add(NumberedRecord.of(received)));
         }
     }
 }

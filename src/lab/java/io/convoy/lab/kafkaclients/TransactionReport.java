@@ -30,8 +30,8 @@ public record TransactionReport(
     public String describe() {
         return String.format(
                 Locale.ROOT,
-                "Transactions: %d committed with %d records, %d withdrawn; %d records can be read, %d lost, %d twice or though"
-                        + " withdrawn, %d out of order%s",
+                "Transactions: %d committed with %d records, %d aborted; %d records can be read, %d lost, %d duplicated or"
+                        + " visible although aborted, %d out of order%s",
                 committed,
                 acknowledged,
                 aborted,

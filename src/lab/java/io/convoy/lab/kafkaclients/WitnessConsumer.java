@@ -1,5 +1,6 @@
 package io.convoy.lab.kafkaclients;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.servers.LabKafkaClientFactory;
@@ -37,7 +38,7 @@ final class WitnessConsumer {
     private volatile boolean stopped;
 
     /** The cluster to consume from, with a latch that opens once partitions have been assigned. */
-    private record ConsumerTarget(LabKafkaClientFactory route, CountDownLatch begun) {
+    private record ConsumerTarget(@JsonProperty("route") LabKafkaClientFactory clientFactory,@JsonProperty("begun")  CountDownLatch assigned) {
 
         ConsumerTarget(LabKafkaClientFactory clientFactory) {
             this(clientFactory, new CountDownLatch(1));
@@ -66,7 +67,7 @@ final class WitnessConsumer {
     private void runUntilStopped() {
         while (!stopped) {
             ConsumerTarget target = currentTarget;
-            try (Consumer<byte[], byte[]> consumer = target.route().createGroupConsumer(KafkaWitness.GROUP)) {
+            try (Consumer<byte[], byte[]> consumer = target.clientFactory().createGroupConsumer(KafkaWitness.GROUP)) {
                 consumer.subscribe(List.of(KafkaWitness.TOPIC), new CommitBeforeRevocation(consumer));
                 consumeUntilRestart(consumer, target);
             } catch (KafkaException e) {
@@ -83,7 +84,7 @@ final class WitnessConsumer {
                 delivered.add(NumberedRecord.of(received));
             }
             if (!consumer.assignment().isEmpty()) {
-                target.begun().countDown();
+                target.assigned().countDown();
             }
             if (System.nanoTime() - committedAt > COMMIT_INTERVAL_NANOS) {
                 commitOffsets(consumer);
@@ -130,7 +131,7 @@ final class WitnessConsumer {
         ConsumerTarget newTarget = new ConsumerTarget(clientFactory);
         currentTarget = newTarget;
         try {
-            if (!newTarget.begun().await(ASSIGNMENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!newTarget.assigned().await(ASSIGNMENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new LabException("The witness's consumer got no partitions through " + clientFactory.bootstrapServers());
             }
         } catch (InterruptedException e) {

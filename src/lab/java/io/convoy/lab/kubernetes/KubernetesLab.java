@@ -139,7 +139,7 @@ public final class KubernetesLab implements AutoCloseable {
         for (ObjectNode definition : definitions) {
             String name = definition.at("/metadata/name").asText();
             if (!LabWaits.waitUntil(START_TIMEOUT, () -> isEstablished(api, name))) {
-                throw new LabException("The API server does not take the definition of " + name);
+                throw new LabException("The API server did not establish the resource definition " + name);
             }
         }
         api.createIfAbsent(LabResourceKind.ROLE_BINDING.collectionPath(), clusterAdminBinding());

@@ -108,7 +108,7 @@ public final class LabKubernetesCluster {
         // The certificate file exists shortly before it is completely written.
         if (!LabWaits.waitUntil(
                 START_TIMEOUT, () -> LabFiles.read(certificate()).orElse("").endsWith("-----\n"))) {
-            throw new LabException(certificate() + " is no certificate");
+            throw new LabException(certificate() + " is not a complete certificate");
         }
     }
 

@@ -66,7 +66,7 @@ final class OwnedProcess implements AutoCloseable {
             throw new LabException("%s %s:%n%s"
                     .formatted(
                             serverName,
-                            ready ? "ended at once" : "did not answer within " + timeout.toSeconds() + " s",
+                            ready ? "exited during startup" : "did not answer within " + timeout.toSeconds() + " s",
                             LabNodeDirectory.readTail(log)));
         }
     }

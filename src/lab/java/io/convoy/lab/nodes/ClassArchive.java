@@ -81,7 +81,7 @@ final class ClassArchive {
         } catch (LabException | IOException e) {
             LOG.warnf(
                     e,
-                    "No class archive for %s: nodes start without, more slowly",
+                    "Could not create a class archive for %s; its nodes will start more slowly",
                     software.jars().artifact());
             LabFiles.writeAtomically(failureMarkerOf(archive), String.valueOf(e.getMessage()));
         } finally {

@@ -69,7 +69,7 @@ public final class LabProvisioner implements Provisioner {
         } catch (CompletionException e) {
             // Forget the failure, so that the next call tries again.
             softwareByRelease.remove(release, preparedSoftware);
-            return new ProvisionState.Failed(release + " is not to be had: " + e.getMessage());
+            return new ProvisionState.Failed(release + " could not be fetched: " + e.getMessage());
         } catch (LabException e) {
             return new ProvisionState.Failed(String.valueOf(e.getMessage()));
         }
@@ -157,7 +157,7 @@ public final class LabProvisioner implements Provisioner {
             return new ProvisionState.Underway(
                     "Died before it was ready; attempt %d of %d is next".formatted(attempts + 1, MAX_START_ATTEMPTS));
         }
-        return new ProvisionState.Failed("%s died %d times before it was ready; its logs are in %s. Its last words: %s"
+        return new ProvisionState.Failed("%s died %d times before it was ready; its logs are in %s. Last log lines: %s"
                 .formatted(
                         node,
                         MAX_START_ATTEMPTS,

@@ -20,6 +20,6 @@ class LabProvisionerProducer {
                 LabHome.standard(),
                 settings.directory()
                         .orElseThrow(() -> new LabException(
-                                "convoy.provision.adapter is lab: say with" + " convoy.lab.directory which lab")));
+                                "convoy.provision.adapter is lab: set convoy.lab.directory to the lab's directory")));
     }
 }

@@ -153,7 +153,7 @@ final class ServerProcess {
         lastLaunch().ifPresent(launchStore::preventLateStart);
         findHandle().ifPresent(ProcessHandle::destroyForcibly);
         if (!awaitExit(EXIT_TIMEOUT)) {
-            throw new LabException("The process of " + directory.label() + " does not end");
+            throw new LabException("The process of " + directory.label() + " did not exit");
         }
     }
 
@@ -177,7 +177,7 @@ final class ServerProcess {
     }
 
     private void sendSignal(String name) {
-        long pid = findHandle().orElseThrow(() -> new LabException(directory.label() + " does not run"))
+        long pid = findHandle().orElseThrow(() -> new LabException(directory.label() + " is not running"))
                 .pid();
         try {
             Process kill = new ProcessBuilder("/bin/kill", "-" + name, Long.toString(pid))

@@ -44,7 +44,7 @@ public final class LabCassandraProbe implements ServerProbe {
     }
 
     private static Thread newDaemonThread(Runnable task) {
-        Thread thread = new Thread(task, "lab-look");
+        Thread thread = new Thread(task, "lab-jmx-probe");
         thread.setDaemon(true);
         return thread;
     }
@@ -59,7 +59,7 @@ public final class LabCassandraProbe implements ServerProbe {
     public Optional<String> describeStartup() {
         Optional<String> mode = readOperationMode();
         if (mode.isEmpty()) {
-            return Optional.of("Process runs, its JMX does not answer yet");
+            return Optional.of("The process is running, but JMX does not answer yet");
         }
         return mode.filter(modeName -> STARTUP_MODES.contains(modeName) || (modeName.equals("NORMAL") && !isReady()))
                 .map(modeName -> "Its mode is " + modeName);

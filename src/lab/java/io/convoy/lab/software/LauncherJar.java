@@ -57,7 +57,7 @@ public final class LauncherJar {
         String name = launcher.getSimpleName() + ".class";
         try (InputStream stream = launcher.getResourceAsStream(name)) {
             if (stream == null) {
-                throw new IllegalStateException(name + " is not beside the lab's other classes");
+                throw new IllegalStateException(name + " was not found on the lab's class path");
             }
             return stream.readAllBytes();
         } catch (IOException e) {

@@ -150,7 +150,7 @@ public class Authentication {
                         .map(TokenHolder::grants)
                         .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
                                 || scopeResolver.findScopes(cluster)
-                                        .filter(place -> grants.allows(permission, place))
+                                        .filter(scopes -> grants.allows(permission, scopes))
                                         .isPresent())
                         .isPresent();
     }

@@ -32,19 +32,19 @@ class Authorization {
     private final Authentication authentication;
     private final CallerIdentity caller;
     private final RequestScopeResolver scopeResolver;
-    private final DeniedCallAuditor refusedCalls;
+    private final DeniedCallAuditor denialAuditor;
 
     Authorization(
             UnknownTokenLimiter unknownTokens,
             Authentication authentication,
             CallerIdentity caller,
             RequestScopeResolver scopeResolver,
-            DeniedCallAuditor refusedCalls) {
+            DeniedCallAuditor denialAuditor) {
         this.unknownTokens = unknownTokens;
         this.authentication = authentication;
         this.caller = caller;
         this.scopeResolver = scopeResolver;
-        this.refusedCalls = refusedCalls;
+        this.denialAuditor = denialAuditor;
     }
 
     @ServerRequestFilter(priority = Priorities.AUTHORIZATION)
@@ -58,12 +58,12 @@ class Authorization {
         if (isConsolePage ? authentication.requiresToken() && !caller.isAuthenticated() : !resolvePendingToken()) {
             return authentication.rejectUnknownToken(uri.getPath());
         }
-        RequiresPermission needs = resource.getResourceMethod().getAnnotation(RequiresPermission.class);
-        Permission permission = needs == null ? Permission.TOKEN_MANAGE : needs.value();
+        RequiresPermission annotation = resource.getResourceMethod().getAnnotation(RequiresPermission.class);
+        Permission permission = annotation == null ? Permission.TOKEN_MANAGE : annotation.value();
         try {
-            requirePermission(permission, needs != null && needs.anywhere(), uri);
+            requirePermission(permission, annotation != null && annotation.anywhere(), uri);
         } catch (MissingPermissionException | Refusal refusal) {
-            refusedCalls.recordDenial(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
+            denialAuditor.recordDenial(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
             throw refusal;
         }
         return null;

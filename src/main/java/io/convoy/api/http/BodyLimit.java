@@ -34,7 +34,7 @@ final class BodyLimit {
         }
         if (transferEncoding != null) {
             return Optional.of(new EarlyRejection(
-                    411, "Length Required", "Send the header Content-Length: only documents may come in pieces"));
+                    411, "Length Required", "Send the header Content-Length: only documents may be sent in chunks"));
         }
         return contentLength == null || isWithinLimit(contentLength)
                 ? Optional.empty()

@@ -46,9 +46,9 @@ class UnknownQueryParameterFilter {
     }
 
     private static Response rejectParameter(String name, Set<String> declaredNames, String path) {
-        String advice = declaredNames.isEmpty() ? "there is none here" : "known here are " + String.join(", ", declaredNames);
+        String fallbackHint = declaredNames.isEmpty() ? "there is none here" : "known here are " + String.join(", ", declaredNames);
         Optional<String> suggestion = NearestWord.find(name, declaredNames);
-        String hint = suggestion.map(word -> "did you mean '" + word + "'?").orElse(advice);
+        String hint = suggestion.map(word -> "did you mean '" + word + "'?").orElse(fallbackHint);
         return ProblemResponses.of(400, "Unknown query parameter '" + name + "': " + hint, path);
     }
 

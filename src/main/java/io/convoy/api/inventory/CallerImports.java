@@ -18,33 +18,33 @@ import java.util.Set;
 @ApplicationScoped
 public class CallerImports {
 
-    private final InventoryImporter imports;
-    private final ImportCredentialsCheck logins;
+    private final InventoryImporter importer;
+    private final ImportCredentialsCheck credentialsCheck;
     private final PlanService plans;
     private final CallerIdentity caller;
 
-    CallerImports(InventoryImporter imports, ImportCredentialsCheck logins, PlanService plans, CallerIdentity caller) {
-        this.imports = imports;
-        this.logins = logins;
+    CallerImports(InventoryImporter importer, ImportCredentialsCheck credentialsCheck, PlanService plans, CallerIdentity caller) {
+        this.importer = importer;
+        this.credentialsCheck = credentialsCheck;
         this.plans = plans;
         this.caller = caller;
     }
 
     public ImportResult previewImport(ImportSources sources, Optional<String> fleet, RemovalPolicy removal) {
-        checkLogins(sources, fleet);
-        return imports.previewImport(sources, fleet, removal);
+        checkCredentialDestinations(sources, fleet);
+        return importer.previewImport(sources, fleet, removal);
     }
 
     public ImportResult runImport(ImportSources sources, Optional<String> fleet, RemovalPolicy removal) {
-        checkLogins(sources, fleet);
-        return imports.importFleet(caller.actor(), sources, fleet, removal);
+        checkCredentialDestinations(sources, fleet);
+        return importer.importFleet(caller.actor(), sources, fleet, removal);
     }
 
-    private void checkLogins(ImportSources sources, Optional<String> fleet) {
+    private void checkCredentialDestinations(ImportSources sources, Optional<String> fleet) {
         if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
             Set<ClusterName> plannedClusters = plans.findPlannedClusters();
-            logins.requireAllowedDestinations(
-                    imports.readFleet(sources, fleet),
+            credentialsCheck.requireAllowedDestinations(
+                    importer.readFleet(sources, fleet),
                     cluster -> plannedClusters.contains(cluster)
                             && !plans.listApprovals(cluster).isEmpty());
         }

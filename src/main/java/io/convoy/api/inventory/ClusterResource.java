@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 class ClusterResource {
 
     private final ClusterLookup clusters;
-    private final VisibleClusters clusterList;
+    private final VisibleClusters visibleClusters;
 
-    ClusterResource(ClusterLookup clusters, VisibleClusters clusterList) {
+    ClusterResource(ClusterLookup clusters, VisibleClusters visibleClusters) {
         this.clusters = clusters;
-        this.clusterList = clusterList;
+        this.visibleClusters = visibleClusters;
     }
 
     @GET
@@ -39,7 +39,7 @@ class ClusterResource {
             @BeanParam ClusterFilter filter,
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).selectPage(clusterList.findClusters(filter), ClusterSummary::name);
+        return Paging.of(limit, after).selectPage(visibleClusters.findClusters(filter), ClusterSummary::name);
     }
 
     @GET
@@ -48,6 +48,6 @@ class ClusterResource {
     @Operation(summary = "One cluster, with its inventory entry")
     @APIResponse(responseCode = "404", description = "No such cluster")
     public ClusterBody getCluster(@PathParam("name") String name) {
-        return ClusterBody.of(clusters.requireCluster(name), clusterList.loadProgress());
+        return ClusterBody.of(clusters.requireCluster(name), visibleClusters.loadProgress());
     }
 }

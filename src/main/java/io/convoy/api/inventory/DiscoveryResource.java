@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Inventory")
 class DiscoveryResource {
 
-    private final DiscoveryService discoveries;
+    private final DiscoveryService discoveryService;
 
-    DiscoveryResource(DiscoveryService discoveries) {
-        this.discoveries = discoveries;
+    DiscoveryResource(DiscoveryService discoveryService) {
+        this.discoveryService = discoveryService;
     }
 
     @POST
@@ -39,7 +39,7 @@ class DiscoveryResource {
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
     public String discoverAsYaml(@Nullable DiscoveryRequest request) {
         Fleet fleet = discoverFleet(request);
-        String comments = discoveries.findWarnings(request == null ? "" : request.requireAddress(), fleet).stream()
+        String comments = discoveryService.findWarnings(request == null ? "" : request.requireAddress(), fleet).stream()
                 // A warning may quote a node, whose text must not break out of the YAML comment.
                 .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
                 .collect(Collectors.joining());
@@ -57,6 +57,6 @@ class DiscoveryResource {
 
     private Fleet discoverFleet(@Nullable DiscoveryRequest request) {
         DiscoveryRequest requestOrEmpty = request == null ? new DiscoveryRequest(null, null, null) : request;
-        return discoveries.discoverFleet(requestOrEmpty.requireAddress(), requestOrEmpty.accessSettings());
+        return discoveryService.discoverFleet(requestOrEmpty.requireAddress(), requestOrEmpty.accessSettings());
     }
 }

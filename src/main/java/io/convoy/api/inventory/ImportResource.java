@@ -28,11 +28,11 @@ class ImportResource {
 
     private static final String YAML = "application/yaml;qs=0.5";
 
-    private final InventoryImporter imports;
+    private final InventoryImporter importer;
     private final CallerImports callerImports;
 
-    ImportResource(InventoryImporter imports, CallerImports callerImports) {
-        this.imports = imports;
+    ImportResource(InventoryImporter importer, CallerImports callerImports) {
+        this.importer = importer;
         this.callerImports = callerImports;
     }
 
@@ -105,6 +105,6 @@ class ImportResource {
     }
 
     private String convertToYaml(ImportSources sources, ImportOptions options) {
-        return InventoryExport.toYaml(imports.readFleet(sources, options.fleetNameForDryRun()));
+        return InventoryExport.toYaml(importer.readFleet(sources, options.fleetNameForDryRun()));
     }
 }

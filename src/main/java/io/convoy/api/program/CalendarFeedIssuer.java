@@ -24,7 +24,9 @@ public class CalendarFeedIssuer {
 
     private static final int VALIDITY_DAYS = 365;
 
-    /** The number of feeds is limited, because every caller with read access may create them. */
+    /**
+     * The maximum number of feeds per person. A limit is needed because every caller with read access may create feeds.
+     */
     private static final int MAX_FEEDS_PER_PERSON = 10;
 
     private final TokenService tokens;

@@ -13,9 +13,9 @@ import java.util.Optional;
  */
 public record HoldView(
         String scope, long clusters, String reason, Optional<Instant> until, String setBy, Instant setAt) {
-    static HoldView of(HoldService.ActiveHold standing) {
-        Hold hold = standing.hold();
+    static HoldView of(HoldService.ActiveHold activeHold) {
+        Hold hold = activeHold.hold();
         return new HoldView(
-                hold.scope().value(), standing.clusterCount(), hold.reason(), hold.until(), hold.setBy(), hold.setAt());
+                hold.scope().value(), activeHold.clusterCount(), hold.reason(), hold.until(), hold.setBy(), hold.setAt());
     }
 }

@@ -94,7 +94,7 @@ class ProgramResource {
     @Path("/selections")
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "How many clusters each selector of the program matches now")
-    public Page<Selection> selections() {
+    public Page<Selection> listSelections() {
         return new Page<>(programs.listSelections(), null);
     }
 
@@ -102,7 +102,7 @@ class ProgramResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Path("/calendars")
     @Produces(MediaType.APPLICATION_JSON)
-    public Page<ImportedCalendar> calendars() {
+    public Page<ImportedCalendar> listCalendars() {
         return new Page<>(programs.listCalendars(), null);
     }
 

@@ -12,10 +12,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class TodayResource {
 
-    private final VisibleActionItems agenda;
+    private final VisibleActionItems actionItems;
 
-    TodayResource(VisibleActionItems agenda) {
-        this.agenda = agenda;
+    TodayResource(VisibleActionItems actionItems) {
+        this.actionItems = actionItems;
     }
 
     @GET
@@ -26,6 +26,6 @@ class TodayResource {
                     "What holds up most clusters comes first. act says what to do, why the reason, command how. Of several"
                             + " clusters at most ten are named in clusters[]; count says how many there are.")
     public AgendaBody listActionItems() {
-        return agenda.loadAgenda();
+        return actionItems.loadAgenda();
     }
 }

@@ -9,19 +9,19 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 public class VisibleActionItems {
 
-    private final ActionItemService today;
+    private final ActionItemService actionItemService;
     private final CallerPermissions permissions;
 
-    VisibleActionItems(ActionItemService today, CallerPermissions permissions) {
-        this.today = today;
+    VisibleActionItems(ActionItemService actionItemService, CallerPermissions permissions) {
+        this.actionItemService = actionItemService;
         this.permissions = permissions;
     }
 
     public AgendaBody loadAgenda() {
-        ActionItemService.ActionItemList agenda = today.listActionItems(permissions::canSeeCluster);
+        ActionItemService.ActionItemList itemList = actionItemService.listActionItems(permissions::canSeeCluster);
         return new AgendaBody(
-                agenda.clusterCounts(),
-                agenda.items().stream()
+                itemList.clusterCounts(),
+                itemList.items().stream()
                         .filter(this::isVisible)
                         .map(AgendaBody.Item::of)
                         .toList());

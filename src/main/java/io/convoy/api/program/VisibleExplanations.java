@@ -14,19 +14,19 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 public class VisibleExplanations {
 
-    private final ClusterExplainer explanations;
+    private final ClusterExplainer explainer;
     private final InventoryStore inventory;
     private final CallerPermissions permissions;
 
-    VisibleExplanations(ClusterExplainer explanations, InventoryStore inventory, CallerPermissions permissions) {
-        this.explanations = explanations;
+    VisibleExplanations(ClusterExplainer explainer, InventoryStore inventory, CallerPermissions permissions) {
+        this.explainer = explainer;
         this.inventory = inventory;
         this.permissions = permissions;
     }
 
     public Explanation explainCluster(ClusterName name) {
         inventory.get(name);
-        Explanation explanation = explanations.explain(name);
+        Explanation explanation = explainer.explain(name);
         return permissions.canSeeAllClusters() ? explanation : TenantRedactor.redactExplanation(explanation, permissions::redactReason);
     }
 }

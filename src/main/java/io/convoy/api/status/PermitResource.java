@@ -107,9 +107,9 @@ class PermitResource {
         return UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Permit grantNewPermit(UUID id, Cluster cluster, PermitRequest requestOrEmpty) {
+    private Permit grantNewPermit(UUID id, Cluster cluster, PermitRequest request) {
         requireSchemaChangesAllowed(cluster);
-        return permits.grant(id, cluster.name(), requestOrEmpty.timeToLive(), requestOrEmpty.purposeOrEmpty(), caller.actor());
+        return permits.grant(id, cluster.name(), request.timeToLive(), request.purposeOrEmpty(), caller.actor());
     }
 
     private void requireSchemaChangesAllowed(Cluster cluster) {

@@ -47,7 +47,7 @@ record ClientActivityLog(
      */
     private static final Duration COMPARISON_IDLE_TIMEOUT = Duration.ofMinutes(2);
 
-    /** The number of logged clients is limited, because a client can use a new name at every start. */
+    /** The maximum number of logged clients. A limit is needed because a client can use a new name at every start. */
     private static final int MAX_CLIENTS = 200;
 
     /**

@@ -42,19 +42,19 @@ final class NodeClientSampler implements ClientSampler {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         Ring ring = Ring.of(clusterConnections);
         List<String> addresses = ring.peersIn(datacenter).stream().map(Peer::address).toList();
-        NodeResponses<NodeSample> answers =
+        NodeResponses<NodeSample> responses =
                 NodeResponses.queryAll(addresses, address -> sampleNode(clusterConnections, address, now), connections.executor());
         Set<String> downNodes = new HashSet<>();
-        if (!answers.failures().isEmpty()) {
+        if (!responses.failures().isEmpty()) {
             List<String> otherAddresses = ring.addresses().stream()
-                    .filter(address -> !answers.failures().containsKey(address))
+                    .filter(address -> !responses.failures().containsKey(address))
                     .toList();
             GossipView gossip = GossipView.readFromFirstReachable(otherAddresses, clusterConnections);
-            answers.failures().keySet().stream()
+            responses.failures().keySet().stream()
                     .filter(address -> gossip.isKnown() && !gossip.liveNodes().contains(address))
                     .forEach(downNodes::add);
         }
-        return new ClientSample(now, answers.results(), answers.failures(), downNodes);
+        return new ClientSample(now, responses.results(), responses.failures(), downNodes);
     }
 
     @Override

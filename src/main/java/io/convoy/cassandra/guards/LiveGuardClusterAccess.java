@@ -91,17 +91,17 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     @Override
     public Map<String, NodeHints> readHints(Cluster cluster, String datacenter, List<String> addresses) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
-        NodeResponses<NodeHints> answers = NodeResponses.queryAll(
+        NodeResponses<NodeHints> responses = NodeResponses.queryAll(
                 addresses,
                 address -> new NodeHints(
                         new NodeLocalTables(clusterConnections.cqlNode(address)).readHintTargetsOutside(datacenter),
                         HintCounters.readTotalHints(clusterConnections.jmxNode(address))),
                 connections.executor());
-        if (!answers.failures().isEmpty()) {
+        if (!responses.failures().isEmpty()) {
             throw new UnreachableException("The hints of " + datacenter + " cannot be read: "
-                    + String.join("; ", answers.failures().values()));
+                    + String.join("; ", responses.failures().values()));
         }
-        return answers.results();
+        return responses.results();
     }
 
     @Override

@@ -21,10 +21,10 @@ public abstract class LeaseRestorer implements LeaseKind<List<Lease>> {
     }
 
     /** Selects the leases of this kind. */
-    public abstract List<Lease> selectOwnLeases(List<Lease> all);
+    public abstract List<Lease> selectOwnLeases(List<Lease> candidates);
 
     /** Restores the original values and releases the leases, as far as their nodes or tools can be reached. */
-    public abstract void restoreSettings(Cluster cluster, List<Lease> held);
+    public abstract void restoreSettings(Cluster cluster, List<Lease> heldLeases);
 
     @Override
     public Job job() {
@@ -39,15 +39,15 @@ public abstract class LeaseRestorer implements LeaseKind<List<Lease>> {
     @Override
     public List<Held<List<Lease>>> read(ClusterName cluster) {
         return selectOwnLeases(leases.listLeases(cluster)).stream().collect(Collectors.groupingBy(Lease::run)).entrySet().stream()
-                .map(ofRun -> new Held<>(Optional.of(ofRun.getKey()), description, ofRun.getValue()))
+                .map(runLeases -> new Held<>(Optional.of(runLeases.getKey()), description, runLeases.getValue()))
                 .toList();
     }
 
     @Override
-    public Optional<String> restore(Cluster cluster, List<Lease> held, BooleanSupplier isStillAbandoned) {
-        restoreSettings(cluster, held);
+    public Optional<String> restore(Cluster cluster, List<Lease> heldLeases, BooleanSupplier isStillAbandoned) {
+        restoreSettings(cluster, heldLeases);
         List<String> remaining = leases.listLeases(cluster.name()).stream()
-                .filter(held::contains)
+                .filter(heldLeases::contains)
                 .map(Lease::location)
                 .distinct()
                 .toList();

@@ -142,7 +142,7 @@ public class RebuildStreamThrottle extends LeaseRestorer {
                 connections.executor());
     }
 
-    private static Map<String, List<Lease>> groupByNode(List<Lease> leasesByNode) {
-        return leasesByNode.stream().collect(Collectors.groupingBy(Lease::location, HashMap::new, Collectors.toList()));
+    private static Map<String, List<Lease>> groupByNode(List<Lease> heldLeases) {
+        return heldLeases.stream().collect(Collectors.groupingBy(Lease::location, HashMap::new, Collectors.toList()));
     }
 }

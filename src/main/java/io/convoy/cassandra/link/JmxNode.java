@@ -126,10 +126,10 @@ public final class JmxNode implements AutoCloseable {
     }
 
     private <T> T callOnSharedConnection(JmxCall<T> jmxCall) throws IOException, JMException {
-        JMXConnector openConnector = connector.get();
-        if (openConnector != null) {
+        JMXConnector sharedConnector = connector.get();
+        if (sharedConnector != null) {
             try {
-                return jmxCall.invoke(openConnector.getMBeanServerConnection());
+                return jmxCall.invoke(sharedConnector.getMBeanServerConnection());
             } catch (IOException e) {
                 // The node may have been restarted, so the call is repeated on a new connection.
                 close();
@@ -139,12 +139,12 @@ public final class JmxNode implements AutoCloseable {
     }
 
     private synchronized JMXConnector getOrConnect() throws IOException {
-        JMXConnector openConnector = connector.get();
-        if (openConnector == null) {
-            openConnector = openConnector();
-            connector.set(openConnector);
+        JMXConnector sharedConnector = connector.get();
+        if (sharedConnector == null) {
+            sharedConnector = openConnector();
+            connector.set(sharedConnector);
         }
-        return openConnector;
+        return sharedConnector;
     }
 
     private JMXConnector openConnector() throws IOException {
@@ -174,16 +174,16 @@ public final class JmxNode implements AutoCloseable {
     @Override
     public void close() {
         // This method is not synchronized, so that it never waits for a thread that is connecting to a hung node.
-        JMXConnector openConnector = connector.getAndSet(null);
-        if (openConnector != null) {
-            executor.execute(() -> closeQuietly(openConnector));
+        JMXConnector sharedConnector = connector.getAndSet(null);
+        if (sharedConnector != null) {
+            executor.execute(() -> closeQuietly(sharedConnector));
         }
     }
 
-    private void closeQuietly(JMXConnector openConnector) {
+    private void closeQuietly(JMXConnector staleConnector) {
         try {
             UntrustedJmx.callFiltered(() -> {
-                openConnector.close();
+                staleConnector.close();
                 return true;
             });
         } catch (IOException | JMException e) {

@@ -88,9 +88,9 @@ public record RequestCounts(Map<String, Long> counters, Map<String, Long> counte
     }
 
     private long countAuthWrites(CrossDatacenterLevel level) {
-        boolean isUsed =
+        boolean isAuthWriteLevel =
                 level == CrossDatacenterLevel.QUORUM || authentication.writeLevel().equals(level.name());
-        return isUsed ? counterValue("Write/" + Keyspace.SYSTEM_AUTH) : 0;
+        return isAuthWriteLevel ? counterValue("Write/" + Keyspace.SYSTEM_AUTH) : 0;
     }
 
     private long countNonApplicationRequests(String prefix, CrossDatacenterLevel level, KnownTools tools) {

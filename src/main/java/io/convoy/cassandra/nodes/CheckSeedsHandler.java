@@ -91,7 +91,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 "set seed_provider's seeds to \"" + String.join(",", suggestSeeds(ring)) + "\" in cassandra.yaml";
         List<String> nodesWithoutValidSeed = selectAddresses(nodes, node -> Collections.disjoint(node.seeds(), members));
         List<String> nodesWithStaleSeeds = selectAddresses(nodes, node -> !members.containsAll(node.seeds()));
-        List<String> withoutBootstrap = selectAddresses(nodes, node -> !node.autoBootstrap());
+        List<String> nodesWithoutBootstrap = selectAddresses(nodes, node -> !node.autoBootstrap());
         if (!nodesWithoutValidSeed.isEmpty() && acceptance.reason().isEmpty()) {
             return Outcome.NeedsOperator.of(
                     "No seed of " + String.join(", ", nodesWithoutValidSeed) + " is still in the ring",
@@ -113,8 +113,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
             evidence.add(
                     "Follow-up: the seeds of " + String.join(", ", nodesWithStaleSeeds) + " name nodes that have left; " + advice);
         }
-        if (!withoutBootstrap.isEmpty()) {
-            evidence.add("Follow-up: " + String.join(", ", withoutBootstrap)
+        if (!nodesWithoutBootstrap.isEmpty()) {
+            evidence.add("Follow-up: " + String.join(", ", nodesWithoutBootstrap)
                     + " started with auto_bootstrap: false, which does no harm"
                     + " to a node that has joined. Remove auto_bootstrap and initial_token from cassandra.yaml and from its"
                     + " template, or a node that is added later joins empty");

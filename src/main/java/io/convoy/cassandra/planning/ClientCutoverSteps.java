@@ -37,17 +37,17 @@ final class ClientCutoverSteps {
     List<StepDraft> createSteps() {
         StepDraft proof = ClientSteps.draftClientsMovedProof(migration);
         if (!migration.hasTransactions()) {
-            return List.of(moveClients(), proof);
+            return List.of(draftClientMove(), proof);
         }
         // The undo steps are paired so that a rollback runs the same sequence with source and target swapped.
         return List.of(
-                compareBeforeStop(),
-                stopClients(),
-                proveClientsStopped(),
-                finishOpenTransactions(),
-                deliverHints(),
-                compareWhileStopped(),
-                startClients(),
+                draftComparisonBeforeStop(),
+                draftClientStop(),
+                draftClientsStoppedProof(),
+                draftFinishTransactions(),
+                draftHintDelivery(),
+                draftComparisonWhileStopped(),
+                draftClientStart(),
                 proof.undoneBy(
                         createComparison(false),
                         "The datacenters are compared before the clients stop, to keep their downtime short."));
@@ -63,13 +63,13 @@ final class ClientCutoverSteps {
                 areClientsStopped ? Optional.of(true) : Optional.empty());
     }
 
-    private StepDraft compareBeforeStop() {
+    private StepDraft draftComparisonBeforeStop() {
         return draftComparison("verify-before-stop-", " before the clients stop", false)
                 .withReason("Whatever is compared and repaired now does not prolong the clients' downtime.")
                 .notUndone("This step changes nothing.");
     }
 
-    private StepDraft deliverHints() {
+    private StepDraft draftHintDelivery() {
         return StepDraft.of(
                         CutoverPhase.PHASE,
                         "deliver-commits-" + source,
@@ -81,7 +81,7 @@ final class ClientCutoverSteps {
                 .undoneBy(createFinishTransactions(), "Transactions in " + target + " are finished before clients go back.");
     }
 
-    private StepDraft compareWhileStopped() {
+    private StepDraft draftComparisonWhileStopped() {
         return draftComparison("verify-standstill-", " while the clients are stopped", true)
                 .withReason(
                         "If " + target
@@ -101,36 +101,36 @@ final class ClientCutoverSteps {
                 .withTimeLimit(StepDraft.defaultLimit(policy.rates().estimateComparison(migration)));
     }
 
-    private StepDraft moveClients() {
-        return draftOperatorStep("cutover", "Move all clients from " + source + " to " + target, askToMoveClients(source, target))
+    private StepDraft draftClientMove() {
+        return draftOperatorStep("cutover", "Move all clients from " + source + " to " + target, createMoveClientsGate(source, target))
                 .withReason("The clients' owners do this: set contact points and local datacenter of every driver to "
                         + target + ". Both datacenters serve requests, so clients can move one by one.")
                 .undoneBy(
-                        askToMoveClients(target, source),
+                        createMoveClientsGate(target, source),
                         "The clients move back to " + source
                                 + ". It may lack writes that it missed meanwhile, so both sides are compared before "
                                 + target + " loses any replica.");
     }
 
-    private Step askToMoveClients(String fromDatacenter, String toDatacenter) {
+    private Step createMoveClientsGate(String fromDatacenter, String toDatacenter) {
         return createGateOrWebhook(
                 "move clients from " + fromDatacenter + " to " + toDatacenter,
                 "Do all clients of " + clusterName() + " use " + toDatacenter + " (contact points and local datacenter)"
                         + " and none of them " + fromDatacenter + " any more?");
     }
 
-    private StepDraft stopClients() {
-        return draftOperatorStep("stop-clients", "Stop all clients of " + clusterName(), askToStopClients())
+    private StepDraft draftClientStop() {
+        return draftOperatorStep("stop-clients", "Stop all clients of " + clusterName(), createStopClientsGate())
                 .withReason("They use lightweight transactions, which each datacenter decides on its own. If one client"
                         + " used "
                         + target + " while another used " + source
                         + ", two IF NOT EXISTS for the same key could both succeed. The applications are down"
                         + " from here until they have started on "
                         + target + ": some minutes if the new configuration is prepared.")
-                .undoneBy(askToStartClients(source), "The clients start on " + source + " again.");
+                .undoneBy(createStartClientsGate(source), "The clients start on " + source + " again.");
     }
 
-    private StepDraft proveClientsStopped() {
+    private StepDraft draftClientsStoppedProof() {
         return ClientSteps.draftClientsStoppedProof(
                         source,
                         "The first client may start on " + target + " only after the last one has left " + source + ".")
@@ -145,7 +145,7 @@ final class ClientCutoverSteps {
         return new FinishTransactions(List.of(source, target), migration.comparedKeyspaces());
     }
 
-    private StepDraft finishOpenTransactions() {
+    private StepDraft draftFinishTransactions() {
         return StepDraft.of(
                         CutoverPhase.PHASE,
                         "finish-transactions",
@@ -158,18 +158,18 @@ final class ClientCutoverSteps {
                 .undoneBy(new DeliverHints(target), "The new nodes deliver the commits that old ones missed.");
     }
 
-    private StepDraft startClients() {
-        return draftOperatorStep("start-clients", "Start all clients on " + target, askToStartClients(target))
+    private StepDraft draftClientStart() {
+        return draftOperatorStep("start-clients", "Start all clients on " + target, createStartClientsGate(target))
                 .withReason("No client is left on " + source + ", so from here on only " + target
                         + " decides transactions.")
-                .undoneBy(askToStopClients(), "All clients stop before any of them goes back.");
+                .undoneBy(createStopClientsGate(), "All clients stop before any of them goes back.");
     }
 
-    private Step askToStopClients() {
+    private Step createStopClientsGate() {
         return createGateOrWebhook("stop clients", "Have all clients of " + clusterName() + " stopped?");
     }
 
-    private Step askToStartClients(String datacenter) {
+    private Step createStartClientsGate(String datacenter) {
         return createGateOrWebhook(
                 "start clients on " + datacenter,
                 "Have all clients of " + clusterName() + " started on " + datacenter

@@ -40,16 +40,16 @@ final class CutoverPhase {
     }
 
     List<StepDraft> createSteps() {
-        List<StepDraft> steps = new ArrayList<>(List.of(checkConsistencyLevels()));
+        List<StepDraft> steps = new ArrayList<>(List.of(draftConsistencyCheck()));
         if (migration.restrictsRolesByDatacenter()) {
-            steps.add(extendRoles());
+            steps.add(draftRoleExtension());
         }
         steps.addAll(new ClientCutoverSteps(migration, policy).createSteps());
-        steps.addAll(List.of(deliverHints(), verifyAgain()));
+        steps.addAll(List.of(draftHintDelivery(), draftSecondComparison()));
         return steps;
     }
 
-    private StepDraft extendRoles() {
+    private StepDraft draftRoleExtension() {
         String target = migration.targetName();
         return StepDraft.of(
                         PHASE,
@@ -65,7 +65,7 @@ final class CutoverPhase {
                         "The roles lose their access to " + target + " again.");
     }
 
-    private StepDraft checkConsistencyLevels() {
+    private StepDraft draftConsistencyCheck() {
         return StepDraft.of(
                         PHASE,
                         "check-consistency",
@@ -79,7 +79,7 @@ final class CutoverPhase {
                 .notUndone("This step changes nothing.");
     }
 
-    private StepDraft deliverHints() {
+    private StepDraft draftHintDelivery() {
         String source = migration.source();
         return StepDraft.of(
                         PHASE,
@@ -93,7 +93,7 @@ final class CutoverPhase {
                 .notUndone("This step changes nothing.");
     }
 
-    private StepDraft verifyAgain() {
+    private StepDraft draftSecondComparison() {
         String target = migration.targetName();
         return StepDraft.of(
                         PHASE,

@@ -109,7 +109,7 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     @Override
     public Optional<List<StepDraft>> customFillSteps(DatacenterMigration migration) {
         return platform.rebuildPlanner()
-                .map(filler -> filler.planRebuild(new DatacenterRebuildInput(
+                .map(rebuildPlanner -> rebuildPlanner.planRebuild(new DatacenterRebuildInput(
                         migration.targetName(), migration.source(), findFilledSibling(migration), countReplicasByKeyspace(migration), rates.estimateRebuild(migration))));
     }
 
@@ -166,16 +166,16 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     private StepDraft draftReplicationHold(KeyspaceMigration keyspace) {
-        SetReplication originalReplication = new SetReplication(keyspace.name(), keyspace.preparedReplication());
+        SetReplication replicationStep = new SetReplication(keyspace.name(), keyspace.preparedReplication());
         return StepDraft.of(
                         ProvisionPhase.PHASE,
                         "hold-" + keyspace.name(),
                         "Keep " + keyspace.name() + " in the old datacenters only",
-                        originalReplication,
+                        replicationStep,
                         rates.schemaChange())
                 .withReason(
                         "The new operator adds its own datacenter to this keyspace. This step is where a rollback takes"
                                 + " that back, after the nodes were removed from the ring.")
-                .undoneBy(originalReplication, "Cassandra changes no replication while stopped nodes are in the ring.");
+                .undoneBy(replicationStep, "Cassandra changes no replication while stopped nodes are in the ring.");
     }
 }

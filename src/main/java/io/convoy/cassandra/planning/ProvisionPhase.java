@@ -33,13 +33,13 @@ final class ProvisionPhase {
      */
     List<StepDraft> createSteps(List<StepDraft> startSteps) {
         List<StepDraft> steps = new ArrayList<>(startSteps);
-        steps.add(migration.isOperatorManaged() ? withoutUndo(awaitJoin()) : withDecommissionUndo(awaitJoin()));
+        steps.add(migration.isOperatorManaged() ? withoutUndo(draftJoin()) : withDecommissionUndo(draftJoin()));
         steps.addAll(SettingsSteps.draftChecksAfterJoin(migration));
-        steps.add(checkNewNodes());
+        steps.add(draftNewNodeCheck());
         return steps;
     }
 
-    private StepDraft awaitJoin() {
+    private StepDraft draftJoin() {
         String target = migration.targetName();
         Map<String, Integer> nodesPerRack = migration.targetNodes().stream()
                 .collect(Collectors.groupingBy(PlannedNode::rack, Collectors.summingInt(node -> 1)));
@@ -65,7 +65,7 @@ final class ProvisionPhase {
         return joinStep.notUndone("The rollback removes the nodes from the ring when they have stopped.");
     }
 
-    private StepDraft checkNewNodes() {
+    private StepDraft draftNewNodeCheck() {
         return StepDraft.of(
                         PHASE,
                         "preflight-" + migration.targetName(),

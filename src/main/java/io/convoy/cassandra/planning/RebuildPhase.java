@@ -35,14 +35,14 @@ final class RebuildPhase {
     }
 
     List<StepDraft> createSteps(NodeLifecycleSteps nodeSteps) {
-        List<StepDraft> steps = new ArrayList<>(List.of(freezeSchema()));
-        steps.addAll(nodeSteps.customFillSteps(migration).orElseGet(() -> List.of(rebuildDatacenter())));
-        migration.keyspacesWithViews().stream().map(this::repairViews).forEach(steps::add);
-        steps.addAll(List.of(releaseSchema(), verifyDatacenter()));
+        List<StepDraft> steps = new ArrayList<>(List.of(draftSchemaFreeze()));
+        steps.addAll(nodeSteps.customFillSteps(migration).orElseGet(() -> List.of(draftRebuild())));
+        migration.keyspacesWithViews().stream().map(this::draftViewRepair).forEach(steps::add);
+        steps.addAll(List.of(draftSchemaRelease(), draftComparison()));
         return steps;
     }
 
-    private StepDraft repairViews(String keyspace) {
+    private StepDraft draftViewRepair(String keyspace) {
         return StepDraft.of(
                         "rebuild",
                         "repair-views-" + keyspace,
@@ -55,7 +55,7 @@ final class RebuildPhase {
                 .notUndone("A repair only adds missing writes and deletions to replicas.");
     }
 
-    private StepDraft freezeSchema() {
+    private StepDraft draftSchemaFreeze() {
         return StepDraft.of(
                         "freeze",
                         "freeze-schema",
@@ -71,7 +71,7 @@ final class RebuildPhase {
                 .withTimeLimit(FREEZE_TIME_LIMIT);
     }
 
-    private StepDraft rebuildDatacenter() {
+    private StepDraft draftRebuild() {
         String target = migration.targetName();
         return StepDraft.of(
                         "rebuild",
@@ -96,14 +96,14 @@ final class RebuildPhase {
                         "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas.");
     }
 
-    private StepDraft releaseSchema() {
+    private StepDraft draftSchemaRelease() {
         return StepDraft.of("release", "release-schema", "Allow DROP and TRUNCATE again", new ReleaseSchema(), EXPECTED_FREEZE_TIME)
                 .withReason("Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both"
                         + " datacenters.")
                 .notUndone("A rollback streams nothing, so it needs no freeze.");
     }
 
-    private StepDraft verifyDatacenter() {
+    private StepDraft draftComparison() {
         String target = migration.targetName();
         return StepDraft.of(
                         "verification",

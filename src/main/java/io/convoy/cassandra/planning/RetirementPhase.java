@@ -36,25 +36,25 @@ final class RetirementPhase {
         Optional<KeyspaceMigration> systemAuth =
                 migration.keyspaces().stream().filter(KeyspaceMigration::isSystemAuth).findFirst();
         List<StepDraft> steps = new ArrayList<>();
-        systemAuth.map(this::shrinkSystemAuth).ifPresent(steps::add);
+        systemAuth.map(this::draftSystemAuthShrink).ifPresent(steps::add);
         migration.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())
-                .map(this::withdrawKeyspace)
+                .map(this::draftKeyspaceWithdrawal)
                 .forEach(steps::add);
         steps.addAll(draftDecommissions());
-        systemAuth.map(this::withdrawSystemAuth).ifPresent(steps::add);
+        systemAuth.map(this::draftSystemAuthWithdrawal).ifPresent(steps::add);
         steps.addAll(retirementSteps);
         return steps;
     }
 
-    private StepDraft shrinkSystemAuth(KeyspaceMigration systemAuth) {
+    private StepDraft draftSystemAuthShrink(KeyspaceMigration systemAuth) {
         Replication singleReplica = systemAuth.expandedReplication().withReplicas(migration.source(), 1);
         return draftReplicationChange("shrink-", "Leave one replica of system_auth in " + migration.source(), systemAuth, singleReplica)
                 .withReason("Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
                         + " decommission nodes below its replication factor; one replica satisfies both.");
     }
 
-    private StepDraft withdrawKeyspace(KeyspaceMigration keyspace) {
+    private StepDraft draftKeyspaceWithdrawal(KeyspaceMigration keyspace) {
         String title = "Remove " + migration.source() + " from the replication of " + keyspace.name();
         return draftReplicationChange("withdraw-", title, keyspace, keyspace.finalReplication())
                 .withReason("A node that is still a replica must stream its data away before it leaves, to nodes that"
@@ -64,7 +64,7 @@ final class RetirementPhase {
                                 : ""));
     }
 
-    private StepDraft withdrawSystemAuth(KeyspaceMigration systemAuth) {
+    private StepDraft draftSystemAuthWithdrawal(KeyspaceMigration systemAuth) {
         return draftReplicationChange(
                         "withdraw-",
                         "Remove " + migration.source() + " from the replication of system_auth",

@@ -28,8 +28,8 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
      *
      * @throws Refusal if this strategy cannot reach the target
      */
-    public static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observed) {
-        return of(cluster, observed, Optional.empty());
+    public static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observedTopology) {
+        return of(cluster, observedTopology, Optional.empty());
     }
 
     /** Derives the migrations from the inventory alone, for a cluster whose state could not be read. */
@@ -37,7 +37,7 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
         return of(cluster, Optional.empty(), failureReason);
     }
 
-    private static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observed, Optional<String> observationFailure) {
+    private static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observedTopology, Optional<String> observationFailure) {
         CassandraCluster cassandra = cluster.match(Optional::of, kafka -> Optional.<CassandraCluster>empty())
                 .orElseThrow(() -> createRefusal(cluster, "/kind", "it is no Cassandra cluster"));
         List<TargetDatacenter> targetDatacenters =
@@ -45,10 +45,10 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
         if (targetDatacenters.isEmpty()) {
             throw createRefusal(cluster, "/target/datacenters", "its target names no datacenter");
         }
-        Set<String> replaced = new HashSet<>();
+        Set<String> replacedDatacenters = new HashSet<>();
         targetDatacenters.stream()
                 .flatMap(datacenter -> datacenter.replaces().stream())
-                .filter(datacenter -> !replaced.add(datacenter))
+                .filter(datacenter -> !replacedDatacenters.add(datacenter))
                 .findFirst()
                 .ifPresent(duplicate -> {
                     throw createRefusal(
@@ -61,7 +61,7 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
                         cassandra,
                         datacenter,
                         DatacenterMigration.chooseSourceDatacenter(cassandra, datacenter),
-                        observed,
+                        observedTopology,
                         observationFailure,
                         Optional.empty()))
                 .toList());

@@ -65,12 +65,12 @@ public record DatacenterMigration(
         return targetDatacenter.replaces().isPresent();
     }
 
-    /** Returns the inventory's preferences for a keyspace ({@code target.keyspaces}), if it has any. */
-    public Optional<KeyspaceOptions> findKeyspacePreferences(String keyspace) {
-        return keyspacePreferences().stream().filter(preferences -> preferences.name().equals(keyspace)).findFirst();
+    /** Returns the inventory's options for a keyspace ({@code target.keyspaces}), if it has any. */
+    public Optional<KeyspaceOptions> findKeyspaceOptions(String keyspace) {
+        return keyspaceOptions().stream().filter(options -> options.name().equals(keyspace)).findFirst();
     }
 
-    public List<KeyspaceOptions> keyspacePreferences() {
+    public List<KeyspaceOptions> keyspaceOptions() {
         return cluster.target().map(MigrationTarget::keyspaces).orElse(List.of());
     }
 
@@ -84,14 +84,14 @@ public record DatacenterMigration(
                 .collect(Collectors.partitioningBy(this::isInFirstBatch, Collectors.mapping(KeyspaceMigration::name, toSet())));
         Set<String> firstBatch = namesByFirstBatch.getOrDefault(true, Set.of());
         Set<String> secondBatch = namesByFirstBatch.getOrDefault(false, Set.of());
-        return keyspacePreferences().stream().noneMatch(KeyspaceOptions::first) || secondBatch.isEmpty()
+        return keyspaceOptions().stream().noneMatch(KeyspaceOptions::first) || secondBatch.isEmpty()
                 ? List.of(this)
                 : List.of(restrictToKeyspaces(firstBatch), restrictToKeyspaces(secondBatch));
     }
 
     private boolean isInFirstBatch(KeyspaceMigration keyspace) {
         return keyspace.isSystem()
-                || findKeyspacePreferences(keyspace.name()).filter(KeyspaceOptions::first).isPresent();
+                || findKeyspaceOptions(keyspace.name()).filter(KeyspaceOptions::first).isPresent();
     }
 
     private DatacenterMigration restrictToKeyspaces(Set<String> keyspaces) {

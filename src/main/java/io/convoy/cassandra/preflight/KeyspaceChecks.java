@@ -33,7 +33,7 @@ final class KeyspaceChecks {
                 KeyspaceChecks::checkRemovedDatacenters,
                 KeyspaceChecks::checkSimpleStrategy,
                 KeyspaceChecks::checkEnoughNodesForReplicas,
-                KeyspaceChecks::checkPreferencesMatchKeyspaces,
+                KeyspaceChecks::checkOptionsMatchKeyspaces,
                 KeyspaceChecks::checkSingleAuthReplica,
                 (migration, topology) -> checkGcGraceSeconds(migration, topology, rates.estimateCatchUp(migration)),
                 KeyspaceChecks::noteKeyspacesOutsideSource);
@@ -147,9 +147,9 @@ final class KeyspaceChecks {
                                 + " in the inventory, or accept fewer replicas by approving the plan."));
     }
 
-    private static Stream<Finding> checkPreferencesMatchKeyspaces(DatacenterMigration migration, Topology topology) {
+    private static Stream<Finding> checkOptionsMatchKeyspaces(DatacenterMigration migration, Topology topology) {
         Set<String> migratedKeyspaces = migration.keyspaces().stream().map(KeyspaceMigration::name).collect(Collectors.toSet());
-        return migration.keyspacePreferences().stream()
+        return migration.keyspaceOptions().stream()
                 .map(KeyspaceOptions::name)
                 .filter(name -> !migratedKeyspaces.contains(name))
                 .map(name -> PreflightCheck.blocker(

@@ -73,7 +73,7 @@ public record KeyspaceMigration(
     private static int desiredReplicas(String name, Replication preparedReplication, DatacenterMigration migration) {
         return preparedReplication.replicasIn(migration.source()) == 0
                 ? 0
-                : migration.findKeyspacePreferences(name).flatMap(KeyspaceOptions::replicas).orElse(preparedReplication.replicasIn(migration.source()));
+                : migration.findKeyspaceOptions(name).flatMap(KeyspaceOptions::replicas).orElse(preparedReplication.replicasIn(migration.source()));
     }
 
     int desiredReplicas(DatacenterMigration migration) {

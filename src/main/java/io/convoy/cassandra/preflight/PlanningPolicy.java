@@ -37,7 +37,7 @@ public record PlanningPolicy(
         int defaultPercent = comparedPercentByEnvironment.getOrDefault(migration.cluster().environment(), 100);
         migration.comparedKeyspaces().forEach(keyspace -> {
             boolean isUserKeyspace = !keyspace.startsWith("system_");
-            int percent = migration.findKeyspacePreferences(keyspace).flatMap(KeyspaceOptions::percent).orElse(isUserKeyspace ? defaultPercent : 100);
+            int percent = migration.findKeyspaceOptions(keyspace).flatMap(KeyspaceOptions::percent).orElse(isUserKeyspace ? defaultPercent : 100);
             if (percent < 100) {
                 percentByKeyspace.put(keyspace, percent);
             }

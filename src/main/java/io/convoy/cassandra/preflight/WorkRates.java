@@ -142,8 +142,8 @@ public record WorkRates(
                 .plus(estimateComparison(migration));
     }
 
-    private static Duration computeTransferTime(long bytes, ByteSize perSecond) {
-        return Duration.ofSeconds(divideRoundingUp(bytes, perSecond.bytes()));
+    private static Duration computeTransferTime(long bytes, ByteSize bytesPerSecond) {
+        return Duration.ofSeconds(divideRoundingUp(bytes, bytesPerSecond.bytes()));
     }
 
     private static long divideRoundingUp(long dividend, long divisor) {

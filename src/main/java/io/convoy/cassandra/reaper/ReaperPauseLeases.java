@@ -14,7 +14,11 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Which schedules and repairs of Reaper's Convoy has paused: on record before, and until they go on. They stay paused while the run is idle, because repairs would disturb a half-finished migration. */
+/**
+ * Pauses and resumes Reaper's schedules and repair runs. Each job is recorded as a lease before it is paused, and the
+ * lease is kept until the job has been resumed. The jobs stay paused while the run is idle, because repairs would
+ * disturb a half-finished migration.
+ */
 @Singleton
 class ReaperPauseLeases extends LeaseRestorer {
 

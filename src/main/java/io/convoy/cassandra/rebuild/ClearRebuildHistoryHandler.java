@@ -49,10 +49,10 @@ public final class ClearRebuildHistoryHandler implements StatelessHandler<Forget
         if (addresses.isEmpty()) {
             return Outcome.done("Datacenter " + step.datacenter() + " has no node in the ring");
         }
-        NodeResponses<ClearResult> answers =
+        NodeResponses<ClearResult> responses =
                 NodeResponses.queryAll(addresses, address -> clearHistory(new NodeLocalTables(clusterConnections.cqlNode(address))), connections.executor());
-        List<String> pendingReasons = new ArrayList<>(answers.failures().values());
-        answers.results().forEach((address, result) -> {
+        List<String> pendingReasons = new ArrayList<>(responses.failures().values());
+        responses.results().forEach((address, result) -> {
             if (result.rebuilding()) {
                 pendingReasons.add(address + " is still rebuilding");
             }
@@ -61,7 +61,7 @@ public final class ClearRebuildHistoryHandler implements StatelessHandler<Forget
             return Outcome.waiting(
                     "The rebuild history could not be cleared on every node: " + String.join("; ", pendingReasons), POLL_INTERVAL);
         }
-        return new Outcome.Done(answers.results().entrySet().stream()
+        return new Outcome.Done(responses.results().entrySet().stream()
                 .map(entry -> entry.getKey() + " lists no ranges as copied; "
                         + Plurals.format(entry.getValue().clearedKeyspaces().size(), "keyspace was", "keyspaces were")
                         + " cleared just now")

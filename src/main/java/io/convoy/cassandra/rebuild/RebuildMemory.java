@@ -1,5 +1,6 @@
 package io.convoy.cassandra.rebuild;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.cassandra.link.NodeBackoff;
 import io.convoy.cassandra.streams.StoredStreamedRanges;
 import java.time.Instant;
@@ -13,13 +14,13 @@ import java.util.stream.Stream;
  * clusters.
  *
  * @param streamed the streamed ranges in the format of older Convoy versions; only read
- * @param troubles the recent call failures of each new node, by address
+ * @param backoffByNode the recent call failures of each new node, by address
  * @param ranges the ranges that the new nodes have streamed
  * @param calls the calls that have started and not yet ended
  */
 record RebuildMemory(
-        List<LegacyStreamedRanges> streamed,
-        Map<String, NodeBackoff> troubles,
+        List<LegacyStreamedRanges> streamed,@JsonProperty("troubles") 
+        Map<String, NodeBackoff> backoffByNode,
         Optional<StoredStreamedRanges> ranges,
         Optional<List<StoredCall>> calls) {
 
@@ -43,16 +44,16 @@ record RebuildMemory(
      * The stored form of an {@link OpenRebuildCall}.
      *
      * @param reads the ranges that the call streams, encoded as numbers that the memory's {@code ranges} resolves
-     * @param cleared the time, by the node's clock, at which its rebuild history was confirmed empty
+     * @param historyClearedAt the time, by the node's clock, at which its rebuild history was confirmed empty
      * @param received the bytes received as of the last poll
-     * @param moved the time, by Convoy's clock, at which the call last made progress
+     * @param lastProgressAt the time, by Convoy's clock, at which the call last made progress
      */
     record StoredCall(
-            String target, String keyspace, Map<String, String> reads, Instant cleared, long received, Instant moved) {}
+            String target, String keyspace, Map<String, String> reads,@JsonProperty("cleared")  Instant historyClearedAt, long received,@JsonProperty("moved")  Instant lastProgressAt) {}
 
     RebuildMemory {
         streamed = List.copyOf(streamed);
-        troubles = Map.copyOf(troubles);
+        backoffByNode = Map.copyOf(backoffByNode);
         calls = calls.map(List::copyOf);
     }
 

@@ -51,7 +51,7 @@ record RebuildSnapshot(
         List<String> keyspaceNames =
                 step.keyspaces().stream().filter(replications::containsKey).toList();
         Map<Replication, List<OwnedRange>> rangesByReplication = new HashMap<>();
-        List<KeyspaceToRebuild> copies = new ArrayList<>();
+        List<KeyspaceToRebuild> keyspacesToRebuild = new ArrayList<>();
         for (String name : keyspaceNames) {
             Replication replication = replicationOf(name, replications);
             // Listing the ranges of a large ring is expensive for a node, and keyspaces with the same replication have
@@ -59,12 +59,12 @@ record RebuildSnapshot(
             List<OwnedRange> ownedRanges = rangesByReplication.computeIfAbsent(replication, ignored -> clusterConnections.rangeCache()
                     .getOrLoad(name, replication, ring.fingerprint(), jmx)
                     .ranges());
-            copies.add(new KeyspaceToRebuild(
+            keyspacesToRebuild.add(new KeyspaceToRebuild(
                     name, cache.getDefaultAssignment(step, replication, ownedRanges, nodes), cache.getKeyspaceBytes(name, clusterConnections, jmx.address())));
         }
         return new RebuildSnapshot(
                 nodes,
-                copies,
+                keyspacesToRebuild,
                 Set.copyOf(jmx.liveNodes()),
                 hostIdsByAddress(ring, step.datacenter()),
                 Stream.concat(

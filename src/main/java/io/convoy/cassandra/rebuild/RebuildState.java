@@ -34,14 +34,14 @@ final class RebuildState {
         StoredStreamedRanges storedRanges = memory.ranges().orElseGet(() -> new StoredStreamedRanges(Map.of(), Map.of()));
         this.ledger = StreamedRanges.restore(keyspaces, storedRanges, hostIds);
         this.hostIds = hostIds;
-        this.failuresByNode = new HashMap<>(memory.troubles());
+        this.failuresByNode = new HashMap<>(memory.backoffByNode());
         memory.streamed().stream()
                 .filter(legacy -> legacy.hostId().equals(hostIds.get(legacy.target())))
                 .forEach(this::importLegacyRanges);
         memory.calls().orElse(List.of()).forEach(call -> ledger.decodeCall(
                         call.target(), call.keyspace(), call.reads(), storedRanges)
                 .ifPresent(rebuildCall ->
-                        openCallsByNode.put(call.target(), new OpenRebuildCall(rebuildCall, call.cleared(), call.received(), call.moved()))));
+                        openCallsByNode.put(call.target(), new OpenRebuildCall(rebuildCall, call.historyClearedAt(), call.received(), call.lastProgressAt()))));
         failuresByNode.keySet().retainAll(hostIds.keySet());
         openCallsByNode.keySet().retainAll(hostIds.keySet());
     }

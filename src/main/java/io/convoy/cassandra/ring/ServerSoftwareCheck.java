@@ -25,14 +25,14 @@ public final class ServerSoftwareCheck {
         Set<String> columns = StreamSupport.stream(localRow.getColumnDefinitions().spliterator(), false)
                 .map(column -> column.getName().asInternal())
                 .collect(Collectors.toSet());
-        DatabaseIdentity software = new DatabaseIdentity(
+        DatabaseIdentity identity = new DatabaseIdentity(
                 node.endpoint().host(),
                 Objects.requireNonNullElse(localRow.getString("release_version"), ""),
                 Objects.requireNonNullElse(localRow.getString("cluster_name"), ""),
                 columns,
                 readFirstColumn(node, "SELECT table_name FROM system_schema.tables WHERE keyspace_name = 'system'"),
                 readFirstColumn(node, "SELECT keyspace_name FROM system_schema.keyspaces"));
-        software.findUnsupportedReason().ifPresent(problem -> {
+        identity.findUnsupportedReason().ifPresent(problem -> {
             throw new UnreachableClusterException(problem);
         });
     }

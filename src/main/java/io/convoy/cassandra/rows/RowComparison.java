@@ -20,10 +20,10 @@ public final class RowComparison {
 
     private static final int RECHECKS_PER_POLL = 4;
 
-    private final TableRowLayout shape;
+    private final TableRowLayout layout;
 
-    RowComparison(TableRowLayout shape) {
-        this.shape = shape;
+    RowComparison(TableRowLayout layout) {
+        this.layout = layout;
     }
 
     /** Creates the comparison of a table, or returns empty if the table has been dropped. */
@@ -37,7 +37,7 @@ public final class RowComparison {
      */
     public SubrangeProgress advance(
             SubrangeProgress previous, TokenSubrange subrange, CqlNode left, CqlNode right, Instant now, long deadlineNanos) {
-        RowSources sources = new RowSources(new RowReader(left.session(), shape), new RowReader(right.session(), shape));
+        RowSources sources = new RowSources(new RowReader(left.session(), layout), new RowReader(right.session(), layout));
         return advance(previous, subrange, sources, now, deadlineNanos);
     }
 
@@ -89,7 +89,7 @@ public final class RowComparison {
     }
 
     private CompletableFuture<RowPair> readPair(RowKey key, RowSources sources) {
-        boolean staticRow = shape.isClustered() && key.clustering().isEmpty();
+        boolean staticRow = layout.isClustered() && key.clustering().isEmpty();
         CompletionStage<Optional<RowValues>> leftResult = sources.left().readRow(key);
         CompletionStage<Optional<RowValues>> rightResult = sources.right().readRow(key);
         return leftResult.thenCombine(rightResult, (leftRow, rightRow) -> new RowPair(leftRow.orElse(null), rightRow.orElse(null), staticRow, true))
@@ -97,14 +97,14 @@ public final class RowComparison {
     }
 
     private Optional<RowDifference> findDifference(RowPair pair) {
-        return RowDifference.of(pair, shape.dataColumns(pair.staticRow()));
+        return RowDifference.of(pair, layout.dataColumns(pair.staticRow()));
     }
 
     private SubrangeProgress scanRows(SubrangeProgress start, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
         ScanState scan = new ScanState(start);
         try {
             RowMergeIterator merge = new RowMergeIterator(
-                    shape,
+                    layout,
                     sources.left().readRows(subrange, start),
                     sources.right().readRows(subrange, start),
                     start.last().map(RowKey::partition));
@@ -141,7 +141,7 @@ public final class RowComparison {
         void add(RowPair pair, Instant now) {
             findDifference(pair)
                     .ifPresent(difference ->
-                            suspects.putIfAbsent(shape.rowKeyOf(pair), SuspectRow.of(shape.tokenOf(pair.anyPresentRow()), difference, now)));
+                            suspects.putIfAbsent(layout.rowKeyOf(pair), SuspectRow.of(layout.tokenOf(pair.anyPresentRow()), difference, now)));
             rows += pair.staticRow() ? 0 : 1;
             if (pair.resumable()) {
                 resumePoint = pair;
@@ -166,8 +166,8 @@ public final class RowComparison {
             return lastPair == null
                     ? start.withSuspects(suspects)
                     : new SubrangeProgress(
-                            shape.tokenOf(lastPair.anyPresentRow()),
-                            Optional.of(shape.rowKeyOf(lastPair)),
+                            layout.tokenOf(lastPair.anyPresentRow()),
+                            Optional.of(layout.rowKeyOf(lastPair)),
                             rowsAtResumePoint,
                             false,
                             0,

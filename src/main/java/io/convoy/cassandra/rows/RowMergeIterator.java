@@ -24,7 +24,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
      */
     private static final int MAX_UNMATCHED_ROWS = 200;
 
-    private final TableRowLayout shape;
+    private final TableRowLayout layout;
     private final RowCursor left;
     private final RowCursor right;
     private final Deque<RowPair> readyPairs = new ArrayDeque<>();
@@ -44,7 +44,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
         }
 
         boolean isInPartition(RowValues partitionRow) {
-            return next != null && shape.isSamePartition(next, partitionRow);
+            return next != null && layout.isSamePartition(next, partitionRow);
         }
 
         RowValues takeNext() {
@@ -58,7 +58,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
 
         int indexOf(RowValues row) {
             for (int i = 0; i < unmatchedRows.size(); i++) {
-                if (shape.hasSameClustering(unmatchedRows.get(i), row)) {
+                if (layout.hasSameClustering(unmatchedRows.get(i), row)) {
                     return i;
                 }
             }
@@ -72,8 +72,8 @@ final class RowMergeIterator implements Iterator<RowPair> {
      * @param resumedPartition the partition in the middle of which the rows start; its static columns have already been
      *     emitted
      */
-    RowMergeIterator(TableRowLayout shape, Iterator<RowValues> left, Iterator<RowValues> right, Optional<PartitionKey> resumedPartition) {
-        this.shape = shape;
+    RowMergeIterator(TableRowLayout layout, Iterator<RowValues> left, Iterator<RowValues> right, Optional<PartitionKey> resumedPartition) {
+        this.layout = layout;
         this.resumedPartition = resumedPartition;
         this.left = new RowCursor(left);
         this.right = new RowCursor(right);
@@ -121,7 +121,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
                 && rightRow != null
                 && left.unmatchedRows.isEmpty()
                 && right.unmatchedRows.isEmpty()
-                && shape.hasSameClustering(leftRow, rightRow)
+                && layout.hasSameClustering(leftRow, rightRow)
                 && left.isInPartition(partitionRow)
                 && right.isInPartition(partitionRow);
     }
@@ -129,10 +129,10 @@ final class RowMergeIterator implements Iterator<RowPair> {
     private void startPartition() {
         RowValues leftRow = left.next;
         RowValues rightRow = right.next;
-        RowValues first = leftRow != null && (rightRow == null || shape.comparePartitions(leftRow, rightRow) <= 0) ? leftRow : rightRow;
+        RowValues first = leftRow != null && (rightRow == null || layout.comparePartitions(leftRow, rightRow) <= 0) ? leftRow : rightRow;
         currentPartition = first;
-        if (first != null && shape.hasStaticColumns()) {
-            if (!resumedPartition.equals(Optional.of(shape.partitionKeyOf(first)))) {
+        if (first != null && layout.hasStaticColumns()) {
+            if (!resumedPartition.equals(Optional.of(layout.partitionKeyOf(first)))) {
                 readyPairs.add(new RowPair(left.isInPartition(first) ? leftRow : null, right.isInPartition(first) ? rightRow : null, true, true));
             }
             resumedPartition = Optional.empty();
@@ -143,7 +143,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
 
     /** Skips the placeholder row of a partition that has static columns but no rows. */
     private void skipStaticOnlyRow(RowCursor side, RowValues partitionRow) {
-        if (side.next != null && side.isInPartition(partitionRow) && shape.isStaticOnly(side.next)) {
+        if (side.next != null && side.isInPartition(partitionRow) && layout.isStaticOnly(side.next)) {
             side.takeNext();
         }
     }

@@ -13,7 +13,7 @@ record RowPair(@Nullable RowValues left, @Nullable RowValues right, boolean stat
     RowValues anyPresentRow() {
         RowValues row = left == null ? right : left;
         if (row == null) {
-            throw new IllegalStateException("A pair of rows without any");
+            throw new IllegalStateException("Both rows of the pair are null");
         }
         return row;
     }

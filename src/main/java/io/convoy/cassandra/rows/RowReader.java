@@ -22,13 +22,13 @@ final class RowReader implements RowSource {
     private static final int FIRST_PAGE_ROWS = 256;
 
     private final CqlSession session;
-    private final TableRowLayout shape;
+    private final TableRowLayout layout;
     private final TableStatements statements;
 
-    RowReader(CqlSession session, TableRowLayout shape) {
+    RowReader(CqlSession session, TableRowLayout layout) {
         this.session = session;
-        this.shape = shape;
-        this.statements = new TableStatements(shape);
+        this.layout = layout;
+        this.statements = new TableStatements(layout);
     }
 
     /**
@@ -50,7 +50,7 @@ final class RowReader implements RowSource {
      */
     private List<BoundStatement> queriesForRestOfToken(RowKey lastKey, long token) {
         List<BoundStatement> queries = new ArrayList<>();
-        if (shape.isClustered() && lastKey.clustering().isEmpty()) {
+        if (layout.isClustered() && lastKey.clustering().isEmpty()) {
             queries.add(bindHexValues(statements.selectPartition(), lastKey.partition().hexValues()));
         }
         for (int equalColumns = lastKey.clustering().size() - 1; equalColumns >= 0; equalColumns--) {
@@ -70,7 +70,7 @@ final class RowReader implements RowSource {
         List<PartitionKey> partitions = new ArrayList<>();
         PagedRows.awaitResult(session.executeAsync(query).toCompletableFuture())
                 .currentPage()
-                .forEach(row -> partitions.add(PartitionKey.of(shape.partitionKey().stream()
+                .forEach(row -> partitions.add(PartitionKey.of(layout.partitionKey().stream()
                         .map(column -> Optional.ofNullable(row.getBytesUnsafe(row.firstIndexOf('"' + column + '"')))
                                 .orElseThrow())
                         .toList())));

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Builds the CQL queries that read a table. All row queries select the same columns, in the order that {@link
  * TableRowLayout} expects.
  */
-record TableStatements(TableRowLayout shape) {
+record TableStatements(TableRowLayout layout) {
 
     /** Returns the query for the rows after one token and up to another, in token order. */
     String selectTokenRange() {
@@ -19,14 +19,14 @@ record TableStatements(TableRowLayout shape) {
     }
 
     String selectPartition() {
-        return selectAllColumns() + " WHERE " + equalityConditions(shape.partitionKey());
+        return selectAllColumns() + " WHERE " + equalityConditions(layout.partitionKey());
     }
 
     /** Returns the query for one row, identified by its full primary key. */
     String selectRow() {
-        return shape.isClustered()
+        return layout.isClustered()
                 ? selectPartition() + " AND "
-                        + equalityConditions(shape.clustering().stream()
+                        + equalityConditions(layout.clustering().stream()
                                 .map(ClusteringColumn::name)
                                 .toList())
                 : selectPartition();
@@ -37,11 +37,11 @@ record TableStatements(TableRowLayout shape) {
      * values. The queries for all prefix lengths together return the rest of the partition.
      */
     String selectRowsAfter(int equalColumns) {
-        List<String> prefixColumns = shape.clustering().subList(0, equalColumns).stream()
+        List<String> prefixColumns = layout.clustering().subList(0, equalColumns).stream()
                 .map(ClusteringColumn::name)
                 .toList();
-        ClusteringColumn nextColumn = shape.clustering().get(equalColumns);
-        List<String> conditions = new ArrayList<>(List.of(equalityConditions(shape.partitionKey())));
+        ClusteringColumn nextColumn = layout.clustering().get(equalColumns);
+        List<String> conditions = new ArrayList<>(List.of(equalityConditions(layout.partitionKey())));
         if (!prefixColumns.isEmpty()) {
             conditions.add(equalityConditions(prefixColumns));
         }
@@ -51,14 +51,14 @@ record TableStatements(TableRowLayout shape) {
 
     /** Returns the query for the partition keys that have a given token. There is usually only one. */
     String selectPartitionsOfToken() {
-        return "SELECT DISTINCT " + joinNames(shape.partitionKey()) + fromClause() + " WHERE " + tokenExpression() + " = ?";
+        return "SELECT DISTINCT " + joinNames(layout.partitionKey()) + fromClause() + " WHERE " + tokenExpression() + " = ?";
     }
 
     private String selectAllColumns() {
         Stream<String> key = Stream.concat(
-                shape.partitionKey().stream(), shape.clustering().stream().map(ClusteringColumn::name));
+                layout.partitionKey().stream(), layout.clustering().stream().map(ClusteringColumn::name));
         Stream<String> data =
-                Stream.concat(shape.staticColumns().stream(), shape.regularColumns().stream()).map(TableStatements::columnSelectors);
+                Stream.concat(layout.staticColumns().stream(), layout.regularColumns().stream()).map(TableStatements::columnSelectors);
         return "SELECT " + tokenExpression() + ", "
                 + Stream.concat(key.map(Cql::quoteIdentifier), data).collect(Collectors.joining(", ")) + fromClause();
     }
@@ -69,13 +69,13 @@ record TableStatements(TableRowLayout shape) {
     }
 
     private String tokenExpression() {
-        return "token(" + joinNames(shape.partitionKey()) + ")";
+        return "token(" + joinNames(layout.partitionKey()) + ")";
     }
 
     private String fromClause() {
-        int dot = shape.name().indexOf('.');
-        return " FROM " + Cql.quoteIdentifier(shape.name().substring(0, dot)) + "."
-                + Cql.quoteIdentifier(shape.name().substring(dot + 1));
+        int dot = layout.name().indexOf('.');
+        return " FROM " + Cql.quoteIdentifier(layout.name().substring(0, dot)) + "."
+                + Cql.quoteIdentifier(layout.name().substring(dot + 1));
     }
 
     private static String equalityConditions(List<String> columns) {

@@ -29,10 +29,10 @@ import java.util.TreeMap;
  */
 public final class CallSchedule {
 
-    /** Limits the size of the range list that one call passes to Cassandra. */
+    /** The maximum number of ranges in one call, which limits the size of the argument that is passed to Cassandra. */
     private static final int MAX_RANGES_PER_CALL = 2_000;
 
-    /** Compensates for floating-point error in sums of fractions. */
+    /** The factor that compensates for floating-point error in sums of fractions. */
     private static final double ROUNDING_MARGIN = 1.000001;
 
     /**
@@ -63,10 +63,10 @@ public final class CallSchedule {
 
     private void recordStartedCall(RebuildCall call, RangeReadSet reads) {
         plan.keyspaces().stream()
-                .filter(keyspace -> keyspace.keyspaceToRebuild().keyspace().equals(call.keyspace()))
-                .forEach(keyspace -> remainingAfterStartedCalls.put(
+                .filter(keyspaceWork -> keyspaceWork.keyspaceToRebuild().keyspace().equals(call.keyspace()))
+                .forEach(keyspaceWork -> remainingAfterStartedCalls.put(
                         new NodeKeyspace(call.target(), call.keyspace()),
-                        remainingReads(call.target(), keyspace).without(reads)));
+                        remainingReads(call.target(), keyspaceWork).without(reads)));
         call.sources().forEach(source -> readerCountBySource.merge(source, 1, Integer::sum));
     }
 
@@ -76,25 +76,25 @@ public final class CallSchedule {
      */
     public synchronized Optional<RebuildCall> nextCall(String target) {
         return plan.keyspaces().stream()
-                .filter(keyspace -> !remainingReads(target, keyspace).isEmpty())
-                .max(Comparator.<KeyspaceRebuildWork>comparingInt(keyspace -> keyspace.countCompletedReads(target) > 0 ? 1 : 0)
-                        .thenComparingLong(keyspace -> keyspace.keyspaceToRebuild().bytesPerNode()))
-                .map(keyspace -> buildCall(target, keyspace));
+                .filter(keyspaceWork -> !remainingReads(target, keyspaceWork).isEmpty())
+                .max(Comparator.<KeyspaceRebuildWork>comparingInt(keyspaceWork -> keyspaceWork.countCompletedReads(target) > 0 ? 1 : 0)
+                        .thenComparingLong(keyspaceWork -> keyspaceWork.keyspaceToRebuild().bytesPerNode()))
+                .map(keyspaceWork -> buildCall(target, keyspaceWork));
     }
 
-    private RangeReadSet remainingReads(String target, KeyspaceRebuildWork keyspace) {
-        return remainingAfterStartedCalls.getOrDefault(new NodeKeyspace(target, keyspace.keyspaceToRebuild().keyspace()), keyspace.remainingReads(target));
+    private RangeReadSet remainingReads(String target, KeyspaceRebuildWork keyspaceWork) {
+        return remainingAfterStartedCalls.getOrDefault(new NodeKeyspace(target, keyspaceWork.keyspaceToRebuild().keyspace()), keyspaceWork.remainingReads(target));
     }
 
-    private RebuildCall buildCall(String target, KeyspaceRebuildWork keyspace) {
+    private RebuildCall buildCall(String target, KeyspaceRebuildWork keyspaceWork) {
         Map<String, List<Integer>> bySource = new TreeMap<>();
-        remainingReads(target, keyspace).forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
+        remainingReads(target, keyspaceWork).forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
                 .add(range));
         double bytes = bySource.values().stream()
                 .flatMap(List::stream)
-                .mapToDouble(range -> keyspace.keyspaceToRebuild().estimateRangeBytes(range))
+                .mapToDouble(range -> keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range))
                 .sum();
-        CallBuilder builder = new CallBuilder(keyspace.keyspaceToRebuild(), Math.min(1, bytesPerCall / Math.max(1, bytes)));
+        CallBuilder builder = new CallBuilder(keyspaceWork.keyspaceToRebuild(), Math.min(1, bytesPerCall / Math.max(1, bytes)));
         bySource.keySet().stream()
                 .sorted(Comparator.comparingDouble((String source) -> -backlogPerReader(source)))
                 .forEach(source -> builder.addSource(source, bySource.getOrDefault(source, List.of())));
@@ -111,19 +111,19 @@ public final class CallSchedule {
     }
 
     private void computeBytesToSend() {
-        for (KeyspaceRebuildWork keyspace : plan.keyspaces()) {
-            for (String target : keyspace.keyspaceToRebuild().defaultAssignment().rebuildNodes().targets()) {
-                RangeReadSet reads = remainingReads(target, keyspace);
+        for (KeyspaceRebuildWork keyspaceWork : plan.keyspaces()) {
+            for (String target : keyspaceWork.keyspaceToRebuild().defaultAssignment().rebuildNodes().targets()) {
+                RangeReadSet reads = remainingReads(target, keyspaceWork);
                 if (reads.isExactlyDefault()) {
-                    keyspace.keyspaceToRebuild()
+                    keyspaceWork.keyspaceToRebuild()
                             .defaultAssignment()
                             .readsOf(target)
                             .sharesBySource()
                             .forEach((source, share) ->
-                                    bytesToSendBySource.merge(source, share * keyspace.keyspaceToRebuild().unreplicatedBytes(), Double::sum));
+                                    bytesToSendBySource.merge(source, share * keyspaceWork.keyspaceToRebuild().unreplicatedBytes(), Double::sum));
                 } else {
                     reads.forEach((range, source) ->
-                            bytesToSendBySource.merge(source, keyspace.keyspaceToRebuild().estimateRangeBytes(range), Double::sum));
+                            bytesToSendBySource.merge(source, keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range), Double::sum));
                 }
             }
         }

@@ -112,8 +112,8 @@ final class SourceSelector {
     }
 
     /**
-     * Gives one more source to the target that has the fewest. This is used when the deficit is only estimated, because
-     * no single read may then reduce it.
+     * Returns an additional read for the target that has the fewest sources. This is used when the deficit is only
+     * estimated, because no single read may then reduce it.
      */
     private Optional<RangeRead> findAdditionalRead(Map<String, Set<String>> reads) {
         return cover.targets().stream()

@@ -146,7 +146,7 @@ final class DatacenterComparison {
      * Schedules counter tables for row comparison in keyspaces whose tree comparison is partly skipped. Cassandra
      * neither hints nor counts a missed counter update, so the hint-loss counters say nothing about them.
      */
-    void openUnhintedCounters() {
+    void openCounterTableParts() {
         List<TokenSubrange> wholeRing =
                 TokenSubrange.of(List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
         for (Keyspace keyspace : existingKeyspaces()) {

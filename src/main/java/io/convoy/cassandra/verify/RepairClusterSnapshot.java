@@ -115,8 +115,8 @@ record RepairClusterSnapshot(
                 .filter(liveNodes::contains)
                 .findFirst()
                 .orElseThrow(() -> new UnreachableException("No node of " + datacenters + " is up"));
-        TokenRangeCache.CachedRanges knownRanges = readRanges(keyspace, queriedNode);
-        Set<String> unknownReplicas = findUnknownReplicas(knownRanges.ranges(), ring.addresses());
+        TokenRangeCache.CachedRanges cachedRanges = readRanges(keyspace, queriedNode);
+        Set<String> unknownReplicas = findUnknownReplicas(cachedRanges.ranges(), ring.addresses());
         if (!unknownReplicas.isEmpty()) {
             throw new UnreachableException("Nodes do not agree yet who is in the ring: " + queriedNode + " still counts "
                     + String.join(", ", unknownReplicas));
@@ -124,11 +124,11 @@ record RepairClusterSnapshot(
         String fingerprint = partSelection.qualifyFingerprint(placementFingerprint(keyspace));
         RepairSize size = previousRepair.filter(repair -> repair.placementFingerprint().equals(fingerprint))
                 .map(KeyspaceRepairProgress::size)
-                .orElseGet(() -> estimateRepairSize(keyspace, knownRanges, queriedNode));
+                .orElseGet(() -> estimateRepairSize(keyspace, cachedRanges, queriedNode));
         List<RepairCommand> commands = commandCache.getOrCreate(
                 new RepairCommandCache.Key(keyspace.name(), fingerprint, coordinators, size),
                 () -> partSelection.selectCommands(
-                        RepairCommandPlanner.planCommands(keyspace.name(), restrictReplicas(knownRanges, addressesIn(datacenters)), coordinators, size), fingerprint));
+                        RepairCommandPlanner.planCommands(keyspace.name(), restrictReplicas(cachedRanges, addressesIn(datacenters)), coordinators, size), fingerprint));
         return new RepairLedger(fingerprint, size, commands, previousRepair);
     }
 
@@ -148,17 +148,17 @@ record RepairClusterSnapshot(
         return unknownReplicas;
     }
 
-    private static RepairSize estimateRepairSize(Keyspace keyspace, TokenRangeCache.CachedRanges knownRanges, String queriedNode) {
-        List<TokenRange> localRanges = knownRanges.ranges().stream()
+    private static RepairSize estimateRepairSize(Keyspace keyspace, TokenRangeCache.CachedRanges cachedRanges, String queriedNode) {
+        List<TokenRange> localRanges = cachedRanges.ranges().stream()
                 .filter(range -> range.replicas().contains(queriedNode))
                 .map(OwnedRange::range)
                 .toList();
-        return RepairSize.estimate(knownRanges.bytes(), localRanges, keyspace.tables().size());
+        return RepairSize.estimate(cachedRanges.bytes(), localRanges, keyspace.tables().size());
     }
 
     /** Returns the ranges with only those replicas that are among the given nodes. */
-    private static List<OwnedRange> restrictReplicas(TokenRangeCache.CachedRanges knownRanges, Set<String> nodes) {
-        return knownRanges.ranges().stream()
+    private static List<OwnedRange> restrictReplicas(TokenRangeCache.CachedRanges cachedRanges, Set<String> nodes) {
+        return cachedRanges.ranges().stream()
                 .map(range -> new OwnedRange(
                         range.range(),
                         range.replicas().stream().filter(nodes::contains).toList()))

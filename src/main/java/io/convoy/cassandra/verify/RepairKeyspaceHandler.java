@@ -59,9 +59,9 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                         || keyspace.get().replication().replicasIn(datacenter) > 0)
                 .toList();
         RepairLedger ledger = snapshot.createLedger(keyspace.get(), datacenters, snapshot.addressesIn(datacenters), memory.get());
-        boolean recordsRepairMark =
+        boolean recordsBaseline =
                 tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
-        if (recordsRepairMark && memory.get().isEmpty()) {
+        if (recordsBaseline && memory.get().isEmpty()) {
             RepairBaseline.recordStart(
                     context.notes(),
                     step.keyspace(),
@@ -70,7 +70,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         new RepairCommandRunner(snapshot.clusterConnections(), connections.executor(), RepairCommand.Kind.REPAIR, Set.copyOf(datacenters), tables)
                 .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE);
         memory.set(ledger.toMemory());
-        if (recordsRepairMark && ledger.isComplete()) {
+        if (recordsBaseline && ledger.isComplete()) {
             RepairBaseline.recordCompletion(context.notes(), step.keyspace());
         }
         return decideOutcome(step, ledger, snapshot.liveNodes(), memory);

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** Tracks, during one poll, which repair commands of a keyspace are pending, running, failed or completed. */
 final class RepairLedger {
 
-    /** A limit that still leaves enough candidates to keep all nodes busy. */
+    /** The maximum number of startable commands that one poll considers. It is large enough to keep all nodes busy. */
     private static final int MAX_STARTABLE_LISTED = 2_000;
 
     private final String placementFingerprint;

@@ -13,8 +13,8 @@ import java.util.List;
 record RepairSize(long bytes, int tables) {
 
     /**
-     * About what a node reads in two minutes. A lost command costs no more than that, and its trees fit into any
-     * coordinator's memory.
+     * The maximum size of one command, about what a node reads in two minutes. A lost command costs no more than that,
+     * and its trees fit into any coordinator's memory.
      */
     static final long MAX_BYTES_PER_COMMAND = 4L << 30;
 

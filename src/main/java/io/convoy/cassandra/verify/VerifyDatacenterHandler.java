@@ -40,12 +40,12 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
     private final CassandraConnections connections;
-    private final ComparisonBaselines hintLossSnapshots;
+    private final ComparisonBaselines baselines;
     private final RepairCommandCache commandCache = new RepairCommandCache();
 
-    public VerifyDatacenterHandler(CassandraConnections connections, ComparisonBaselines hintLossSnapshots) {
+    public VerifyDatacenterHandler(CassandraConnections connections, ComparisonBaselines baselines) {
         this.connections = connections;
-        this.hintLossSnapshots = hintLossSnapshots;
+        this.baselines = baselines;
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 context.now(),
                 connections.executor());
         if (stored.scope().isEmpty() && !isStandstill(step)) {
-            comparison.openUnhintedCounters();
+            comparison.openCounterTableParts();
         }
         comparison.compareTrees(concurrencyLimit);
         comparison.skipTables(table -> isWaived(context, table));
@@ -89,7 +89,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 context.confirmation(),
                 "./convoy answer " + context.cluster().name() + " " + context.step());
         if (outcome instanceof Outcome.Done done) {
-            saveHintLossSnapshot(step, context, snapshot, comparison);
+            saveBaseline(step, context, snapshot, comparison);
             return new Outcome.Done(Stream.concat(done.evidence().stream(), describeWaivedTables(context, comparison))
                     .toList());
         }
@@ -124,7 +124,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * comparison skipped constantly changing rows, nothing is saved and the second checks them again. A repeated
      * comparison always saves.
      */
-    private void saveHintLossSnapshot(
+    private void saveBaseline(
             VerifyDatacenter step, StepContext context, RepairClusterSnapshot snapshot, DatacenterComparison comparison) {
         if (!comparison.toMemory().openParts().isEmpty() && !step.again().orElse(false)) {
             return;
@@ -138,7 +138,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         comparison
                 .toMemory()
                 .scope()
-                .ifPresent(scope -> hintLossSnapshots.saveBaseline(context.cluster().name(), step.datacenter(), comparedKeyspaces, scope.startSnapshot()));
+                .ifPresent(scope -> baselines.saveBaseline(context.cluster().name(), step.datacenter(), comparedKeyspaces, scope.startSnapshot()));
     }
 
     private static boolean isStandstill(VerifyDatacenter step) {
@@ -160,7 +160,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 step.again()
                         .filter(isRepeat -> isRepeat)
                         .flatMap(isRepeat ->
-                                hintLossSnapshots.findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
+                                baselines.findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
                 keyspacesThatMayLoseHints);
     }
 

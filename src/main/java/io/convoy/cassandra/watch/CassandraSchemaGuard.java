@@ -55,15 +55,15 @@ public final class CassandraSchemaGuard implements SchemaGuard {
 
     private List<NodeGuardrails> applyToEveryNode(ClusterConnections clusterConnections, Function<String, NodeGuardrails> action) {
         Ring ring = Ring.of(clusterConnections);
-        NodeResponses<NodeGuardrails> answers = NodeResponses.queryAll(ring.addresses(), action, connections.executor());
+        NodeResponses<NodeGuardrails> responses = NodeResponses.queryAll(ring.addresses(), action, connections.executor());
         return ring.addresses().stream()
                 .map(address ->
-                        Optional.ofNullable(answers.results().get(address)).orElseGet(() -> unreachableResult(address, answers)))
+                        Optional.ofNullable(responses.results().get(address)).orElseGet(() -> unreachableResult(address, responses)))
                 .toList();
     }
 
-    private static NodeGuardrails unreachableResult(String address, NodeResponses<NodeGuardrails> answers) {
+    private static NodeGuardrails unreachableResult(String address, NodeResponses<NodeGuardrails> responses) {
         return new NodeGuardrails(
-                address, false, List.of(), Optional.ofNullable(answers.failures().get(address)));
+                address, false, List.of(), Optional.ofNullable(responses.failures().get(address)));
     }
 }

@@ -118,7 +118,10 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    /** The directory that receives the files is itself a home, on which a server can start. */
+    /**
+     * Moves the existing database and audit files into a new directory. That directory is itself a Convoy home, on
+     * which a server can start.
+     */
     private void moveAside(List<Path> existing, ConvoyHome home) throws IOException {
         if (existing.isEmpty()) {
             return;

@@ -108,7 +108,10 @@ final class SchemaReader {
         return query(FUNCTIONS, SEQUENCES, TABLE_DEFINITIONS);
     }
 
-    /** Foreign keys follow the keys and indexes to which they refer. Triggers come after the data because the audit's refuse inserts. */
+    /**
+     * Lists the statements to run after the rows are loaded. Foreign keys follow the keys and indexes to which they
+     * refer. Triggers are created only now, because those of the audit record would refuse the inserts.
+     */
     List<String> listStatementsAfterData() throws SQLException {
         return query(
                 CONSTRAINTS.replace("KINDS", "'p', 'u', 'x', 'c'"),

@@ -12,14 +12,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Where a server that is started with the same environment and working directory keeps its state. */
+/**
+ * The directories in which a server keeps its state, if it is started with the same environment and working directory
+ * as this command.
+ */
 record ServerFiles(ConvoyHome home, Path auditDirectory) {
 
     static final String AUDIT_KEY = "audit.key";
     static final String AUDIT_CHECKPOINTS = "audit.checkpoints";
     static final List<String> AUDIT_FILES = List.of(AUDIT_CHECKPOINTS, AUDIT_KEY);
 
-    /** Throws {@link IllegalStateException} if the server uses an external database. */
+    /**
+     * Locates the server's directories from its settings.
+     *
+     * @throws IllegalStateException if the server uses an external database
+     */
     static ServerFiles of(Map<String, String> environment) throws IOException {
         ConvoyHome home = ConvoyHome.of(environment);
         Path auditDirectory = findSetting("convoy.audit.directory", environment)
@@ -37,7 +44,10 @@ record ServerFiles(ConvoyHome home, Path auditDirectory) {
         return new ServerFiles(home, auditDirectory);
     }
 
-    /** Commands other than {@code up} run without Quarkus, so its sources of settings are read here, in its order. */
+    /**
+     * Finds a setting in the sources that Quarkus reads, in the same order. Commands other than {@code up} run without
+     * Quarkus.
+     */
     private static Optional<String> findSetting(String name, Map<String, String> environment) throws IOException {
         Properties file = new Properties();
         Path path = Path.of("config", "application.properties");

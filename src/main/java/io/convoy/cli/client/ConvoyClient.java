@@ -53,12 +53,12 @@ public final class ConvoyClient {
     }
 
     public <T> T get(String path, Class<T> type) {
-        return Answers.read(get(path), type);
+        return ApiResponses.read(get(path), type);
     }
 
     /** Reads the items of one page of a list. */
     public <T> List<T> getItems(String path, Class<T> type) {
-        return Answers.readAll(get(path).path("items"), type);
+        return ApiResponses.readAll(get(path).path("items"), type);
     }
 
     /** Returns a resource as text in the given media type, for example {@code text/markdown}. */

@@ -3,7 +3,7 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.plans.ApprovalBody;
 import io.convoy.api.plans.PlanBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -58,6 +58,6 @@ final class ApproveCommand implements Callable<Integer> {
                 0,
                 approval,
                 List.of("Approved: " + cluster + " revision "
-                        + Answers.read(approval, ApprovalBody.class).revision() + ", " + approvedDigest));
+                        + ApiResponses.read(approval, ApprovalBody.class).revision() + ", " + approvedDigest));
     }
 }

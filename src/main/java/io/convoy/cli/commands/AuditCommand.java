@@ -3,7 +3,7 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.audit.AuditCheckpoint;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.output.Column;
@@ -63,11 +63,11 @@ final class AuditCommand {
         @Override
         public Integer call() throws IOException {
             ConvoyClient client = session.client();
-            JsonNode verdict = against == null
+            JsonNode response = against == null
                     ? client.get("/audit/verification")
                     : client.post("/audit/verification", Map.of("checkpoints", readCheckpoints(against)));
-            AuditVerificationBody verification = Answers.read(verdict, AuditVerificationBody.class);
-            session.printResult(verdict, COLUMNS, AuditVerificationFormatter.formatLines(verification));
+            AuditVerificationBody verification = ApiResponses.read(response, AuditVerificationBody.class);
+            session.printResult(response, COLUMNS, AuditVerificationFormatter.formatLines(verification));
             return AuditVerificationFormatter.isSuccessful(verification) ? 0 : 1;
         }
 

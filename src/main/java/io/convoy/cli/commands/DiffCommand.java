@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.inventory.ImportBody;
 import io.convoy.api.plans.PlanDifferenceBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
 import io.convoy.cli.client.UrlText;
@@ -56,7 +56,7 @@ final class DiffCommand {
         JsonNode difference = session.client()
                 .get("/clusters/" + UrlText.encode(cluster) + "/plans/" + UrlText.encode(revision) + "/diff"
                         + (against == null ? "" : "?against=" + UrlText.encode(against)));
-        return showDifferences(session, difference, PlanDifferenceFormatter.formatLines(Answers.read(difference, PlanDifferenceBody.class)));
+        return showDifferences(session, difference, PlanDifferenceFormatter.formatLines(ApiResponses.read(difference, PlanDifferenceBody.class)));
     }
 
     @Command(
@@ -89,7 +89,7 @@ final class DiffCommand {
         JsonNode result = session.client()
                 .postForm("/inventory/imports?dryRun=true", MultipartForm.of(List.of(Path.of(file)), Optional.empty()));
         ImportReport.show(session, result);
-        ImportBody changes = Answers.read(result, ImportBody.class);
+        ImportBody changes = ApiResponses.read(result, ImportBody.class);
         boolean unchanged = changes.added().isEmpty()
                 && changes.changed().isEmpty()
                 && changes.missing().isEmpty();

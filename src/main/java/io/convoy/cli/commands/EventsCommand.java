@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.audit.AuditEntryBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.client.UrlText;
@@ -71,7 +71,7 @@ final class EventsCommand implements Callable<Integer> {
     private static String findNewestSequence(JsonNode events, String fallback) {
         return events.isEmpty()
                 ? fallback
-                : Long.toString(Answers.read(events.get(events.size() - 1), AuditEntryBody.class)
+                : Long.toString(ApiResponses.read(events.get(events.size() - 1), AuditEntryBody.class)
                         .sequence());
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.CommandSession;
@@ -56,7 +56,7 @@ final class EvidenceCommand implements Callable<Integer> {
         String path = "/clusters/" + UrlText.encode(cluster) + "/evidence";
         if (file == null) {
             JsonNode evidence = client.get(path);
-            session.printResult(evidence, List.of(), formatEvidence(Answers.read(evidence, Evidence.class)));
+            session.printResult(evidence, List.of(), formatEvidence(ApiResponses.read(evidence, Evidence.class)));
         } else {
             boolean asHtml = file.toString().toLowerCase(Locale.ROOT).endsWith(".html");
             Files.writeString(file, client.getAs(path, asHtml ? "text/html" : "application/json"));

@@ -1,7 +1,7 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.ExplanationFormatter;
@@ -35,7 +35,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         JsonNode explanation = session.client().get("/clusters/" + UrlText.encode(cluster) + "/explain");
-        session.printResult(explanation, COLUMNS, ExplanationFormatter.formatLines(Answers.read(explanation, Explanation.class)));
+        session.printResult(explanation, COLUMNS, ExplanationFormatter.formatLines(ApiResponses.read(explanation, Explanation.class)));
         return 0;
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.plans.PlanBody;
 import io.convoy.base.DurationText;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -88,7 +88,7 @@ final class PlanCommand implements Callable<Integer> {
         PlanOutline plan = PlanOutline.of(revision);
         List<String> blockers = plan.describeBlockers();
         String summary =
-                cluster + ": revision " + Answers.read(revision, PlanBody.class).revision() + ", "
+                cluster + ": revision " + ApiResponses.read(revision, PlanBody.class).revision() + ", "
                         + plan.describeLength() + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
         return new ClusterResult(blockers.isEmpty() ? 0 : EXIT_BLOCKED, revision, List.of(summary));
     }

@@ -4,7 +4,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.NodeStatusBody;
 import io.convoy.audit.Unreadable;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
@@ -43,7 +43,7 @@ final class StatusCommand implements Callable<Integer> {
             Column.fromPointer("lifecycle", "/lifecycle"),
             Column.computed(
                     "operation",
-                    node -> describeOperation(Answers.read(node, NodeStatusBody.class).operation())),
+                    node -> describeOperation(ApiResponses.read(node, NodeStatusBody.class).operation())),
             Column.computed("available", node -> node.path("fullyAvailable").asBoolean() ? "yes" : "no"),
             Column.fromPointer(REASON_COLUMN_TITLE, "/reason"),
             Column.fromPointer("since", "/since").wideOnly());
@@ -73,7 +73,7 @@ final class StatusCommand implements Callable<Integer> {
             session.printMessages(
                     describeUnreadableRows(client.getItems("/unreadable", Unreadable.class)).toList());
             session.printMessages(
-                    HookStatusFormatter.describeFailingSubscribers(Answers.readAll(PagedListReader.fetchAll(client, "/subscribers"), SubscriberReport.class))
+                    HookStatusFormatter.describeFailingSubscribers(ApiResponses.readAll(PagedListReader.fetchAll(client, "/subscribers"), SubscriberReport.class))
                             .toList());
         }
         watchOption.printList(session, () -> PagedListReader.fetchAll(client, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());

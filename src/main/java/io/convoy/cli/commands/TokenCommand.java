@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.identity.TokenBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
@@ -94,11 +94,11 @@ final class TokenCommand {
                 createdToken,
                 COLUMNS,
                 List.of(Objects.requireNonNull(
-                        Answers.read(createdToken, TokenBody.class).token())));
+                        ApiResponses.read(createdToken, TokenBody.class).token())));
         return 0;
     }
 
     private static String formatRoles(JsonNode token) {
-        return String.join(" ", Answers.read(token, TokenBody.class).roles());
+        return String.join(" ", ApiResponses.read(token, TokenBody.class).roles());
     }
 }

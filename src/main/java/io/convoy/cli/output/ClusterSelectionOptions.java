@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ApiErrorException;
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
@@ -40,7 +40,7 @@ public final class ClusterSelectionOptions {
     public List<String> resolveNames(CommandSession session) {
         List<String> names = new ArrayList<>(named);
         if (select != null) {
-            Answers.readAll(PagedListReader.fetchAll(session.client(), "/clusters?select=" + UrlText.encode(select)), ClusterSummary.class)
+            ApiResponses.readAll(PagedListReader.fetchAll(session.client(), "/clusters?select=" + UrlText.encode(select)), ClusterSummary.class)
                     .forEach(cluster -> names.add(cluster.name()));
         }
         if (names.isEmpty()) {

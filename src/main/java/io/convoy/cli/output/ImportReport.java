@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.inventory.ImportBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +27,12 @@ public final class ImportReport {
      * Prints the result in the session's format: a diff for users, the whole result for JSON and YAML, and otherwise
      * one row for each affected cluster.
      */
-    public static void show(CommandSession session, JsonNode answer) {
-        ImportBody result = Answers.read(answer, ImportBody.class);
+    public static void show(CommandSession session, JsonNode response) {
+        ImportBody result = ApiResponses.read(response, ImportBody.class);
         if (session.isHumanReadable()) {
             new ImportReport(session.out()).printReport(result);
         } else {
-            session.printList(session.isJsonOrYaml() ? answer : listChanges(result), CHANGE_COLUMNS);
+            session.printList(session.isJsonOrYaml() ? response : listChanges(result), CHANGE_COLUMNS);
         }
     }
 

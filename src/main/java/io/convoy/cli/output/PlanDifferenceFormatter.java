@@ -36,8 +36,8 @@ public final class PlanDifferenceFormatter {
         fields.forEach(field -> lines.add(prefix + field.pointer() + ": " + describeChange(field.then(), field.now())));
     }
 
-    static String describeChange(@Nullable String prefix, @Nullable String after) {
-        return Objects.requireNonNullElse(prefix, "(nothing)") + " → " + Objects.requireNonNullElse(after, "(nothing)");
+    static String describeChange(@Nullable String before, @Nullable String after) {
+        return Objects.requireNonNullElse(before, "(nothing)") + " → " + Objects.requireNonNullElse(after, "(nothing)");
     }
 
     private static String findSign(String kind) {

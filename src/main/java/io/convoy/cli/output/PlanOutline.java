@@ -2,7 +2,7 @@ package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.DurationText;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.Finding;
 import java.time.Duration;
@@ -14,9 +14,9 @@ public record PlanOutline(String fleet, List<Finding> findings, List<StepOutline
 
     public record StepOutline(String phase, Optional<Duration> expected) {}
 
-    /** Reads the plan of an answer that contains one revision. */
+    /** Reads the plan from an API response that contains one plan revision. */
     public static PlanOutline of(JsonNode revision) {
-        return Answers.read(revision.path("plan"), PlanOutline.class);
+        return ApiResponses.read(revision.path("plan"), PlanOutline.class);
     }
 
     /** Describes each finding that prevents the approval, with its remedy. */

@@ -2,7 +2,7 @@ package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.runs.RunDetail;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Sleeper;
 import java.time.Duration;
@@ -20,14 +20,14 @@ public final class RunFollower {
         ConvoyClient client = session.client();
         ProgressBoard board = new ProgressBoard(session.out());
         while (true) {
-            JsonNode answer = client.get("/runs/" + runId);
-            RunDetail run = Answers.read(answer, RunDetail.class);
+            JsonNode response = client.get("/runs/" + runId);
+            RunDetail run = ApiResponses.read(response, RunDetail.class);
             if (session.isHumanReadable()) {
                 board.show(List.of(run));
             }
             if (RunView.isStopped(run)) {
                 board.finish();
-                session.printResult(answer, Listing.RUNS.columns(), List.of(RunView.describeState(run.summary())));
+                session.printResult(response, Listing.RUNS.columns(), List.of(RunView.describeState(run.summary())));
                 return run.summary().state();
             }
             Sleeper.sleep(POLL_INTERVAL);

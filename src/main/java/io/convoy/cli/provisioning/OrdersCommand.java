@@ -2,7 +2,7 @@ package io.convoy.cli.provisioning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.plans.OrderBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -65,7 +65,7 @@ public final class OrdersCommand implements Callable<Integer> {
     public Integer call() {
         JsonNode orders = PagedListReader.fetchAll(session.client(), "/clusters/" + UrlText.encode(cluster) + "/orders");
         session.printList(orders, COLUMNS);
-        if (Answers.readAll(orders, OrderBody.class).stream().anyMatch(OrderBody::blocked)) {
+        if (ApiResponses.readAll(orders, OrderBody.class).stream().anyMatch(OrderBody::blocked)) {
             session.err()
                     .println("The plan of " + cluster + " is blocked, so these orders may be incomplete"
                             + (directory == null ? "" : " and were not written") + ": ./convoy plan " + cluster
@@ -86,7 +86,7 @@ public final class OrdersCommand implements Callable<Integer> {
                     "The orders of " + cluster + " cannot be written to " + target + ": " + e, e);
         }
         Set<String> secrets = new TreeSet<>();
-        Answers.readAll(orders, OrderBody.class)
+        ApiResponses.readAll(orders, OrderBody.class)
                 .forEach(item -> item.order().secrets().forEach(reference -> secrets.add("${" + reference + "}")));
         if (!secrets.isEmpty()) {
             session.err().println("Replace these references when you install the files: " + String.join(", ", secrets));

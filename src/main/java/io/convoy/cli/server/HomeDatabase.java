@@ -25,12 +25,15 @@ public final class HomeDatabase implements AutoCloseable {
         return Files.exists(home.databaseDirectory().resolve("PG_VERSION"));
     }
 
-    /** Whether the home's PostgreSQL is running. It outlives a server that was killed. */
+    /** Returns whether the home's PostgreSQL is running. It outlives a Convoy server that was killed. */
     public static boolean isRunning(ConvoyHome home) throws IOException {
         return PostgresProcesses.findPostmaster(home.databaseDirectory()).isPresent();
     }
 
-    /** The first release had no passwords, and cannot open its database again once {@link #start} has set them. */
+    /**
+     * Returns whether the home's database is protected by passwords. Convoy's first release had none, and cannot open
+     * its database again once {@link #start} has set them.
+     */
     public static boolean hasPasswords(ConvoyHome home) {
         return Files.exists(home.postgresPasswordFile());
     }

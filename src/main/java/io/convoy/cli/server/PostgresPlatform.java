@@ -16,7 +16,11 @@ record PostgresPlatform(String system, String architecture) {
             "amd64", Path.of("/lib64/ld-linux-x86-64.so.2"),
             "aarch64", Path.of("/lib/ld-linux-aarch64.so.1"));
 
-    /** @throws IllegalStateException if the embedded PostgreSQL does not run on this machine */
+    /**
+     * Checks that the embedded PostgreSQL runs on this machine.
+     *
+     * @throws IllegalStateException if it does not
+     */
     static void requireSupported() {
         new PostgresPlatform(System.getProperty("os.name"), System.getProperty("os.arch"))
                 .requireSupported(Files::exists);

@@ -56,7 +56,7 @@ public final class PostgresProcesses {
                 .filter(process -> process.info().command().orElse("").contains("postgres"));
     }
 
-    /** A home can be reached by several paths, through symbolic links. */
+    /** Compares the directories instead of their paths, because symbolic links can give a home several paths. */
     private static boolean isSameDirectory(Path recorded, Path dataDirectory) throws IOException {
         return Files.exists(recorded) && Files.isSameFile(recorded, dataDirectory);
     }

@@ -13,7 +13,10 @@ public final class ScratchHome implements AutoCloseable {
         this.home = home;
     }
 
-    /** Removes what an interrupted command left there. The caller holds the parent's {@link HomeLock}. */
+    /**
+     * Creates an empty scratch home, after removing what an interrupted command left there. The caller holds the
+     * parent's {@link HomeLock}.
+     */
     public static ScratchHome create(ConvoyHome parent) throws IOException {
         ScratchHome scratch = new ScratchHome(new ConvoyHome(parent.directory().resolve("scratch")));
         scratch.close();

@@ -3,7 +3,7 @@ package io.convoy.cli.steering;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.SchemaFreezeBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -46,11 +46,11 @@ final class FreezeCommands {
                     String until,
             @Mixin CommandSession session) {
         Instant end = EndTimeParser.parse(until, Clock.systemUTC().instant());
-        JsonNode answer = session.client()
+        JsonNode response = session.client()
                 .put(clusterPath(cluster) + "/schema-freeze", Map.of("reason", reason, "until", end.toString()));
-        SchemaFreezeBody freeze = Answers.read(answer, SchemaFreezeBody.class);
+        SchemaFreezeBody freeze = ApiResponses.read(response, SchemaFreezeBody.class);
         session.printResult(
-                answer,
+                response,
                 COLUMNS,
                 List.of(
                         "Frozen: the schema of " + cluster + ", until " + TimestampFormatter.formatToMinute(freeze.until()),

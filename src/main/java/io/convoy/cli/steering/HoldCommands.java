@@ -2,7 +2,7 @@ package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.program.HoldView;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
@@ -48,7 +48,7 @@ final class HoldCommands {
             request.put("until", EndTimeParser.parse(until, Clock.systemUTC().instant()).toString());
         }
         JsonNode hold = session.client().put(holdPath(scope) + (allowEmpty ? "?allowEmpty=true" : ""), request);
-        session.printResult(hold, Listing.HOLDS.columns(), List.of(describeHold(Answers.read(hold, HoldView.class))));
+        session.printResult(hold, Listing.HOLDS.columns(), List.of(describeHold(ApiResponses.read(hold, HoldView.class))));
         return 0;
     }
 

@@ -2,7 +2,7 @@ package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.runs.RunDetail;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.CommandSession;
@@ -78,7 +78,7 @@ final class OverrideCommands {
             @Option(names = "--reason", required = true, description = REASON_DESCRIPTION) String reason,
             @Mixin CommandSession session) {
         JsonNode response = postRunAction(session, selection, "abandon", Map.of("reason", reason));
-        RunDetail abandoned = Answers.read(response, RunDetail.class);
+        RunDetail abandoned = ApiResponses.read(response, RunDetail.class);
         List<String> lines =
                 new ArrayList<>(List.of("The run of " + abandoned.summary().cluster() + " is abandoned. It leaves:"));
         abandoned.left().forEach(leftover -> lines.add("  " + leftover.text()));
@@ -93,7 +93,7 @@ final class OverrideCommands {
 
     /** Returns the final state for which {@code --wait} exits with 0. */
     private static String expectedFinalState(JsonNode response) {
-        RunDetail run = Answers.read(response, RunDetail.class);
+        RunDetail run = ApiResponses.read(response, RunDetail.class);
         boolean isRollingBack = run.summary().state().equals("ROLLING_BACK")
                 || run.steps().stream()
                         .flatMap(step -> step.attempts().stream())

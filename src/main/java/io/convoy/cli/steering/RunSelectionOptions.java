@@ -3,7 +3,7 @@ package io.convoy.cli.steering;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.api.runs.RunSummary;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.RunFollower;
@@ -47,7 +47,7 @@ final class RunSelectionOptions {
 
     /** Prints the message or, with {@code --wait}, follows the run until it stops. Returns the exit code. */
     int reportOrFollow(CommandSession session, JsonNode response, String message, String expectedState) {
-        RunSummary summary = Answers.read(response, RunSummary.class);
+        RunSummary summary = ApiResponses.read(response, RunSummary.class);
         String cluster = summary.cluster();
         if (!wait) {
             session.printResult(

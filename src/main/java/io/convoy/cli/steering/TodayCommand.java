@@ -2,7 +2,7 @@ package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.program.AgendaBody;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.TimestampFormatter;
@@ -36,12 +36,12 @@ final class TodayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode answer = session.client().get("/today");
-        AgendaBody agenda = Answers.read(answer, AgendaBody.class);
+        JsonNode response = session.client().get("/today");
+        AgendaBody agenda = ApiResponses.read(response, AgendaBody.class);
         Standings counts = agenda.standings();
         session.printMessages(List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
                 + " are moving, " + counts.trouble() + " in trouble, " + counts.waiting() + " waiting"));
-        session.printList(answer.path("items"), COLUMNS);
+        session.printList(response.path("items"), COLUMNS);
         agenda.items().forEach(item -> session.printMessages(formatInstructions(item)));
         return 0;
     }

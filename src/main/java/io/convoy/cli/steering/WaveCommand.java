@@ -1,7 +1,7 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.client.UrlText;
@@ -91,10 +91,10 @@ final class WaveCommand implements Callable<Integer> {
         }
         client.post(path + "/" + act, Map.of());
         while (true) {
-            JsonNode answer = fetchWaveSummary(client);
-            WaveSummary wave = Answers.read(answer, WaveSummary.class);
+            JsonNode response = fetchWaveSummary(client);
+            WaveSummary wave = ApiResponses.read(response, WaveSummary.class);
             if (!wait || !isInProgress(wave)) {
-                session.printResult(answer, Listing.WAVES.columns(), describeWave(wave).toList());
+                session.printResult(response, Listing.WAVES.columns(), describeWave(wave).toList());
                 return !wait || isFullyMigrated(wave.counts()) ? 0 : 1;
             }
             Sleeper.sleep(POLL_INTERVAL);
@@ -105,7 +105,7 @@ final class WaveCommand implements Callable<Integer> {
         return client.get(Listing.WAVES.path())
                 .path("items")
                 .valueStream()
-                .filter(wave -> Answers.read(wave, WaveSummary.class).name().equals(name))
+                .filter(wave -> ApiResponses.read(wave, WaveSummary.class).name().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new IllegalStateException("Wave " + name + " was removed from the program meanwhile"));

@@ -58,7 +58,7 @@ public class AdmissionLocks {
                 Statement statement = connection.createStatement()) {
             statement.execute("select " + function + "(" + key + ")");
         } catch (SQLException e) {
-            throw new IllegalStateException("The lock between holds and steps failed", e);
+            throw new IllegalStateException("The advisory lock that serialises holds with the start of steps could not be acquired", e);
         }
     }
 }

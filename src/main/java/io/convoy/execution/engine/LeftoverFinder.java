@@ -43,7 +43,7 @@ final class LeftoverFinder {
         List<Leftover> leftovers = new ArrayList<>();
         unprovenLosses.forEach(
                 loss -> leftovers.add(createLeftover(Kind.UNPROVEN, current, "Do not delete " + loss.name() + ": " + loss.detail())));
-        leftovers.addAll(listOrderedNodes(steps.subList(0, position.step() + (isBegun ? 1 : 0)), position));
+        leftovers.addAll(listProvisionedNodes(steps.subList(0, position.step() + (isBegun ? 1 : 0)), position));
         if (isBegun) {
             leftovers.add(createLeftover(
                     Kind.INTERRUPTED,
@@ -82,7 +82,7 @@ final class LeftoverFinder {
         return Stream.concat(begunSteps, Stream.of(LEASES_LEFTOVER)).toList();
     }
 
-    private static List<Leftover> listOrderedNodes(List<PlannedStep> begunSteps, Position position) {
+    private static List<Leftover> listProvisionedNodes(List<PlannedStep> begunSteps, Position position) {
         Set<PlannedNode> retiredNodes = position.completedSteps(RetireNodes.class)
                 .flatMap(step -> step.nodes().stream())
                 .collect(Collectors.toSet());

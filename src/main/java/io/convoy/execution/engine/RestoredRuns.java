@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.List;
 
-/** Stops the runs of a restored database, whose clusters may have moved on since the backup. */
+/** Stops the runs of a restored database, because their clusters may have changed since the backup. */
 @ApplicationScoped
 public class RestoredRuns {
 

@@ -33,7 +33,10 @@ class LatencyMonitor {
     private static final Logger LOG = Logger.getLogger(LatencyMonitor.class);
     private static final Duration FULL_RESOLUTION_RETENTION = Duration.ofDays(1);
 
-    /** Sampling shares its threads with HTTP requests, and an unresponsive cluster blocks a thread for a long time. */
+    /**
+     * The maximum number of concurrent samples. Sampling shares its threads with HTTP requests, and an unresponsive
+     * cluster blocks a thread for a long time.
+     */
     private static final int MAX_CONCURRENT_SAMPLES = 8;
 
     private final LatencySampleRotation rotation = new LatencySampleRotation();

@@ -39,17 +39,22 @@ public interface LeaseKind<T> {
 
     List<Held<T>> read(ClusterName cluster);
 
-    /** Whether a run at this position is not yet past the step that ends the lease. */
+    /**
+     * Returns whether a run at this position still needs the lease, because it has not passed the step that ends it.
+     */
     default boolean isNeededAt(Position position) {
         return true;
     }
 
-    /** Whether the lease is needed although its run is paused or needs attention. */
+    /** Returns whether the lease is needed although its run is paused or needs attention. */
     default boolean isNeededWhileIdle(Cluster cluster) {
         return true;
     }
 
-    /** Applies the leased value again where it was lost. Kinds whose step does that itself need not. */
+    /**
+     * Applies the leased value again where it was lost, for example on a restarted node. A kind whose step handler does
+     * that itself need not override this method.
+     */
     default void apply(Cluster cluster, T stored, Optional<Position> position) {}
 
     /**

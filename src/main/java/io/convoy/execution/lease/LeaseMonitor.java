@@ -72,20 +72,23 @@ class LeaseMonitor {
         check(Job.PAUSED_OPERATORS);
     }
 
-    /** The kinds of one job share a task per cluster, because they may need the same lock. */
+    /**
+     * Starts a check of each cluster that has leases of this job's kinds. The kinds share one task per cluster, because
+     * they may need the same lock.
+     */
     private void check(Job job) {
         Map<ClusterName, List<LeaseKind<?>>> kindsByCluster = new LinkedHashMap<>();
         kinds.stream().filter(kind -> kind.job() == job).forEach(kind -> kind.listClusters()
                 .forEach(name -> kindsByCluster
                         .computeIfAbsent(name, unused -> new ArrayList<>())
                         .add(kind)));
-        kindsByCluster.forEach((name, leased) -> tasks.submitIfIdle(new Task(job, name), () -> checkCluster(name, leased)));
+        kindsByCluster.forEach((name, leaseKinds) -> tasks.submitIfIdle(new Task(job, name), () -> checkCluster(name, leaseKinds)));
     }
 
-    private void checkCluster(ClusterName name, List<LeaseKind<?>> leased) {
+    private void checkCluster(ClusterName name, List<LeaseKind<?>> leaseKinds) {
         Optional<Cluster> found = inventory.find(name);
         LeaseReconciler.forEachIsolated(
-                leased,
+                leaseKinds,
                 kind -> found.ifPresentOrElse(
                         cluster -> reconciler.reconcile(kind, cluster),
                         () -> reconciler.reportMissingCluster(kind, name)));

@@ -18,7 +18,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The schema freezes of runs as leases. The monitor does what an overridden or abandoned step has left undone. */
+/**
+ * Treats the schema freezes of runs as leases, so that the lease monitor enforces or releases a freeze whose step was
+ * overridden or whose run was abandoned.
+ */
 @Singleton
 class FreezeLeases implements LeaseKind<SchemaFreeze> {
 

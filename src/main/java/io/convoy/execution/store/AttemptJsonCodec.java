@@ -56,7 +56,7 @@ class AttemptJsonCodec {
         try {
             return mapper.readValue(text, type);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("The database holds an attempt that is not in Convoy's form", e);
+            throw new IllegalStateException("The stored JSON of a step attempt cannot be read", e);
         }
     }
 }

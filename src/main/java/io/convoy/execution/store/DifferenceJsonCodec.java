@@ -30,7 +30,7 @@ final class DifferenceJsonCodec {
         try {
             return JSON.readValue(text, new TypeReference<List<Difference>>() {});
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("The database holds differences that are not in Convoy's form", e);
+            throw new IllegalStateException("The stored JSON of a run's drift cannot be read", e);
         }
     }
 }

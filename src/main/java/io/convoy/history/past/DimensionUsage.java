@@ -11,7 +11,7 @@ public final class DimensionUsage {
 
     private final Map<String, RecordedClusterAttributes> clusters = new LinkedHashMap<>();
     private long nodeCount;
-    private long pastReturnCount;
+    private long pastNoReturnCount;
 
     void add(RecordedClusterAttributes cluster) {
         clusters.put(cluster.name(), cluster);
@@ -23,8 +23,8 @@ public final class DimensionUsage {
         nodeCount -= cluster.nodes();
     }
 
-    void adjustPastReturnCount(int delta) {
-        pastReturnCount += delta;
+    void adjustPastNoReturnCount(int delta) {
+        pastNoReturnCount += delta;
     }
 
     public boolean isEmpty() {
@@ -39,8 +39,8 @@ public final class DimensionUsage {
         return nodeCount;
     }
 
-    public long pastReturnCount() {
-        return pastReturnCount;
+    public long pastNoReturnCount() {
+        return pastNoReturnCount;
     }
 
     public String describeClusters() {

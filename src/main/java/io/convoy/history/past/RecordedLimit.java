@@ -37,7 +37,7 @@ public record RecordedLimit(String dimension, Optional<String> onlyValue, LimitU
             case CLUSTERS -> usage.clusterCount();
             case NODES -> usage.nodeCount();
             case BYTES_PER_SECOND -> usage.nodeCount() * nodeRate;
-            case PAST_RETURN -> usage.pastReturnCount();
+            case PAST_RETURN -> usage.pastNoReturnCount();
         };
     }
 

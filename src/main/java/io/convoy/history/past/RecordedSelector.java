@@ -34,7 +34,7 @@ public record RecordedSelector(List<Predicate<RecordedClusterAttributes>> condit
     private static Predicate<RecordedClusterAttributes> parseCondition(String text) {
         Matcher matcher = CONDITION.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no condition");
+            throw new IllegalArgumentException("'" + text + "' is not a selector condition");
         }
         String operator = matcher.group(2);
         List<String> values =

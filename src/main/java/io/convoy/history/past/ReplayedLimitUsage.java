@@ -32,11 +32,11 @@ public final class ReplayedLimitUsage {
                                 .add(cluster)));
     }
 
-    public void adjustPastReturnCount(RecordedClusterAttributes cluster, int delta) {
+    public void adjustPastNoReturnCount(RecordedClusterAttributes cluster, int delta) {
         cluster.traits().forEach((dimension, values) -> values.stream()
                 .map(value -> usageOf(dimension, value))
                 .filter(usage -> usage != NO_USAGE)
-                .forEach(usage -> usage.adjustPastReturnCount(delta)));
+                .forEach(usage -> usage.adjustPastNoReturnCount(delta)));
     }
 
     public void startSoak(ReplayedRun run, RecordedClusterAttributes cluster, Instant since) {

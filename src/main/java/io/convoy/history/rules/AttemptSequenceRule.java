@@ -39,7 +39,7 @@ final class AttemptSequenceRule implements HistoryRule {
         ReplayedAttempts attempts = run.attemptsAt(event.detailText("step"), event.direction());
         long attempt = event.details().path("attempt").asLong();
         String messagePrefix = "attempt " + attempt + " at step " + attempts.step()
-                + (attempts.direction() == RecordedDirection.BACK ? " on the way back " : " ");
+                + (attempts.direction() == RecordedDirection.BACK ? " during the rollback " : " ");
         List<String> violations = new ArrayList<>();
         if (attempt <= attempts.lastAttemptNumber()) {
             violations.add(messagePrefix + "is begun a second time");
@@ -54,7 +54,7 @@ final class AttemptSequenceRule implements HistoryRule {
                 .ifPresent(other -> violations.add(messagePrefix + "is begun before step " + other.step() + " has ended"));
         run.rollbackStartedBy()
                 .filter(rollbackEntry -> event.direction() == RecordedDirection.FORWARD)
-                .ifPresent(rollbackEntry -> violations.add(messagePrefix + "is begun although its run has turned back by " + rollbackEntry));
+                .ifPresent(rollbackEntry -> violations.add(messagePrefix + "is begun although its run's rollback was started by " + rollbackEntry));
         return violations;
     }
 

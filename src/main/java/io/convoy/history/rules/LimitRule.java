@@ -54,6 +54,6 @@ final class LimitRule implements HistoryRule {
     }
 
     private static String describeOtherClusters(DimensionUsage usage) {
-        return usage.isEmpty() ? "" : " (there move or soak " + usage.describeClusters() + ")";
+        return usage.isEmpty() ? "" : " (migrating or soaking: " + usage.describeClusters() + ")";
     }
 }

@@ -35,7 +35,7 @@ final class PointOfNoReturnLimitRule implements HistoryRule {
                 .flatMap(limit -> cluster.valuesOf(limit.dimension()).stream()
                         .filter(limit::appliesTo)
                         .filter(value ->
-                                state.limitUsage().usageOf(limit.dimension(), value).pastReturnCount() >= limit.max())
+                                state.limitUsage().usageOf(limit.dimension(), value).pastNoReturnCount() >= limit.max())
                         .map(value -> "passes its point of no return above the " + limit.describe(value)))
                 .toList();
     }

@@ -26,7 +26,7 @@ final class RestartAuthorizationRule implements HistoryRule {
         }
         return cluster.filter(candidate -> !candidate.isRestartAuthorized()).flatMap(ReplayedCluster::lastRunEnd).stream()
                 .map(runEnd -> "starts again although it " + (runEnd.succeeded() ? "has moved" : "was rolled back")
-                        + " by " + runEnd.event().describeEntry() + " and nobody has approved it again or taken it up again")
+                        + " by " + runEnd.event().describeEntry() + " and no operator has approved or retried it since")
                 .toList();
     }
 }

@@ -75,7 +75,7 @@ final class RunReplayer {
             run.recordRollbackStart(event);
         } else if (event.details().path("passesReturn").asBoolean() && !run.isPastPointOfNoReturn()) {
             run.markPastPointOfNoReturn();
-            run.admission().ifPresent(admission -> limitUsage.adjustPastReturnCount(admission.attributes(), 1));
+            run.admission().ifPresent(admission -> limitUsage.adjustPastNoReturnCount(admission.attributes(), 1));
         }
     }
 
@@ -92,7 +92,7 @@ final class RunReplayer {
     private void applyRunEnd(HistoryEvent event, ReplayedRun run, boolean succeeded) {
         state.getOrCreateCluster(event.cluster()).recordRunEnd(run, succeeded, event);
         if (succeeded && run.admission().isPresent()) {
-            releasePastReturnCount(run);
+            releasePastNoReturnCount(run);
             limitUsage.startSoak(run, run.admission().get().attributes(), event.at());
         } else {
             releaseLimits(run);
@@ -100,13 +100,13 @@ final class RunReplayer {
     }
 
     private void releaseLimits(ReplayedRun run) {
-        releasePastReturnCount(run);
+        releasePastNoReturnCount(run);
         run.admission().ifPresent(admission -> limitUsage.removeCluster(admission.attributes()));
     }
 
-    private void releasePastReturnCount(ReplayedRun run) {
+    private void releasePastNoReturnCount(ReplayedRun run) {
         if (run.isPastPointOfNoReturn()) {
-            run.admission().ifPresent(admission -> limitUsage.adjustPastReturnCount(admission.attributes(), -1));
+            run.admission().ifPresent(admission -> limitUsage.adjustPastNoReturnCount(admission.attributes(), -1));
         }
     }
 }

@@ -26,7 +26,7 @@ final class SchemaFreezeRule implements HistoryRule {
 
     private static List<String> checkNotFrozen(HistoryEvent event, ReplayState state) {
         return state.leases().findLease(event.cluster(), ReplayedLeases.FREEZE).stream()
-                .map(freeze -> event.action() + " under the schema freeze that stands since "
+                .map(freeze -> event.action() + " under the schema freeze that has been active since "
                         + freeze.acquiredBy().describeEntry())
                 .toList();
     }

@@ -28,8 +28,8 @@ final class WaveRule implements HistoryRule {
         Optional<HistoryEvent> lastWaveEvent = state.findLastWaveEvent(waveName);
         if (lastWaveEvent.filter(waveEvent -> waveEvent.hasAction("wave.started")).isEmpty()) {
             violations.add("starts in wave " + waveName + ", which "
-                    + lastWaveEvent.map(waveEvent -> "has stood since " + waveEvent.describeEntry() + " (" + waveEvent.action() + ")")
-                            .orElse("nobody has started"));
+                    + lastWaveEvent.map(waveEvent -> "has been stopped since " + waveEvent.describeEntry() + " (" + waveEvent.action() + ")")
+                            .orElse("was never started"));
         }
         Optional<RecordedWave> assignedWave = state.program().findWaveOf(RecordedClusterAttributes.of(event));
         if (assignedWave.filter(wave -> wave.name().equals(waveName)).isEmpty()) {

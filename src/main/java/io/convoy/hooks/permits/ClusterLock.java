@@ -19,7 +19,10 @@ import java.util.concurrent.Callable;
 @ApplicationScoped
 public class ClusterLock {
 
-    /** The timeout allows for setting the guardrails of a thousand nodes, some of which do not respond. */
+    /**
+     * The timeout of the transaction that holds the node lock. It allows for setting the guardrails of a thousand
+     * nodes, some of which do not respond.
+     */
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRowSource {
 
-    /** One query covers operators' freezes too, because it runs up to fifty times a second. */
+    /**
+     * Reads the change tokens of both runs' and operators' freezes. It is a single query, because it runs up to fifty
+     * times a second.
+     */
     private static final String CHANGE_TOKENS_SQL = """
             select cluster, concat(run, '/', state, '/', version) from schema_freeze
             union all
@@ -87,7 +90,7 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
     private void requireWrittenAndNotify(SchemaFreeze freeze, int affectedRows) {
         if (affectedRows == 0) {
             throw new IllegalStateException(
-                    "The schema freeze of " + freeze.cluster() + " was changed by someone else meanwhile");
+                    "The schema freeze of " + freeze.cluster() + " was changed by another transaction meanwhile");
         }
         changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }

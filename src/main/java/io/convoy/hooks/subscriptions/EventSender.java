@@ -21,11 +21,11 @@ class EventSender {
     private static final Logger LOG = Logger.getLogger(EventSender.class);
 
     private final SubscriberLedger ledger;
-    private final HookDeliverer caller;
+    private final HookDeliverer deliverer;
 
-    EventSender(SubscriberLedger ledger, HookDeliverer caller) {
+    EventSender(SubscriberLedger ledger, HookDeliverer deliverer) {
         this.ledger = ledger;
-        this.caller = caller;
+        this.deliverer = deliverer;
     }
 
     void deliverDueEvents(HookSubscription subscription) {
@@ -40,7 +40,7 @@ class EventSender {
     private WebhookAnswer sendEvents(SubscriberLedger.Claim claim) {
         WebhookAnswer answer = new WebhookAnswer.Agreed(0);
         for (HookEvent event : claim.events()) {
-            answer = caller.deliver(claim.subscription().receiver(), event, WebhookAnswerParser::parseAcknowledgement);
+            answer = deliverer.deliver(claim.subscription().receiver(), event, WebhookAnswerParser::parseAcknowledgement);
             if (!(answer instanceof WebhookAnswer.Agreed)) {
                 LOG.warnf(
                         "Subscriber %s did not accept event %s; Convoy sends it again later, and following events wait",

@@ -14,12 +14,12 @@ public class ForbiddenSubscribers {
     private static final Logger LOG = Logger.getLogger(ForbiddenSubscribers.class);
 
     private final Subscribers subscribers;
-    private final HookSender post;
+    private final HookSender sender;
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
-    ForbiddenSubscribers(Subscribers subscribers, HookSender post) {
+    ForbiddenSubscribers(Subscribers subscribers, HookSender sender) {
         this.subscribers = subscribers;
-        this.post = post;
+        this.sender = sender;
     }
 
     /**
@@ -28,7 +28,7 @@ public class ForbiddenSubscribers {
     public Map<String, String> describeAll() {
         Map<String, String> problems = new TreeMap<>();
         for (HookSubscription subscription : subscribers.listSubscriptions()) {
-            post.listForbiddenReferences(subscription.receiver())
+            sender.listForbiddenReferences(subscription.receiver())
                     .forEach(reference -> problems.putIfAbsent(
                             subscription.url().value(),
                             "Subscriber " + subscription.url() + " gets no events, because this server may not read "

@@ -81,7 +81,7 @@ final class TokensFile {
         try {
             return roles.isEmpty() ? Grants.EVERYTHING : Grants.parse(roles);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(location + ", behind the token: " + e.getMessage(), e);
+            throw new IllegalArgumentException(location + ", after the token: " + e.getMessage(), e);
         }
     }
 

@@ -31,23 +31,23 @@ public final class AccessReader {
      * @throws Refusal if the settings are invalid; each problem points to its key
      */
     public static Access read(Endpoint address, ClusterKind kind, Map<String, String> keys) {
-        SourceLocation place = SourceLocation.root(0, 0);
+        SourceLocation location = SourceLocation.root(0, 0);
         Map<String, Entry> entries = new LinkedHashMap<>();
-        SourceItem addresses = new Sequence(place, List.of(new Scalar(place.child("address"), address.toString())));
-        entries.put("contactPoints", new Entry(place, addresses));
+        SourceItem addresses = new Sequence(location, List.of(new Scalar(location.child("address"), address.toString())));
+        entries.put("contactPoints", new Entry(location, addresses));
         Map<String, Map<String, Entry>> groups = new LinkedHashMap<>();
         keys.forEach((key, value) -> {
             int dot = key.indexOf('.');
-            SourceLocation parentPlace = dot < 0 ? place : place.child(key.substring(0, dot));
+            SourceLocation parentPlace = dot < 0 ? location : location.child(key.substring(0, dot));
             SourceLocation keyPlace = parentPlace.child(key.substring(dot + 1));
             (dot < 0 ? entries : groups.computeIfAbsent(key.substring(0, dot), group -> new LinkedHashMap<>()))
                     .put(key.substring(dot + 1), new Entry(keyPlace, new Scalar(keyPlace, value)));
         });
         groups.forEach((group, members) ->
-                entries.put(group, new Entry(place.child(group), new Mapping(place.child(group), members, Map.of()))));
+                entries.put(group, new Entry(location.child(group), new Mapping(location.child(group), members, Map.of()))));
         ProblemCollector problems = new ProblemCollector();
         return new AccessBinder(problems)
-                .bind(new Mapping(place, entries, Map.of()), Optional.of(kind))
+                .bind(new Mapping(location, entries, Map.of()), Optional.of(kind))
                 .filter(access -> problems.count() == 0)
                 .orElseThrow(() -> Refusal.invalid(
                         "The inventory does not say clearly how to access this cluster",

@@ -133,11 +133,11 @@ final class FieldReader {
         return sequence.items();
     }
 
-    private void reportUnknownKey(String key, SourceLocation place, List<String> knownKeys) {
+    private void reportUnknownKey(String key, SourceLocation location, List<String> knownKeys) {
         Optional<String> nearestKey = NearestWord.find(key, knownKeys);
         nearestKey.ifPresent(misspelledKeys::add);
         String advice = nearestKey.map(word -> "did you mean '" + word + "'?")
                 .orElse("known here are " + String.join(", ", knownKeys));
-        problems.add(place, "Unknown key " + Quoted.of(key) + ": " + advice);
+        problems.add(location, "Unknown key " + Quoted.of(key) + ": " + advice);
     }
 }

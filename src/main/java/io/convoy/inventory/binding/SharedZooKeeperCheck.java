@@ -22,14 +22,14 @@ public final class SharedZooKeeperCheck {
 
     private static final int MAX_EDIT_DISTANCE = 2;
 
-    private record Declaration(ClusterName cluster, ClusterName other, SourceLocation place) {}
+    private record Declaration(ClusterName cluster, ClusterName other, SourceLocation location) {}
 
     private final List<Declaration> declarations = new ArrayList<>();
     private final Set<List<ClusterName>> pairs = new HashSet<>();
     private final Map<ClusterName, String> chroots = new HashMap<>();
 
-    void addDeclaration(ClusterName cluster, ClusterName other, SourceLocation place) {
-        declarations.add(new Declaration(cluster, other, place));
+    void addDeclaration(ClusterName cluster, ClusterName other, SourceLocation location) {
+        declarations.add(new Declaration(cluster, other, location));
         pairs.add(List.of(cluster, other));
     }
 
@@ -41,7 +41,7 @@ public final class SharedZooKeeperCheck {
     void checkDeclarations(Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {
         for (Declaration declaration : declarations) {
             if (declaration.cluster().equals(declaration.other())) {
-                problems.add(declaration.place(), "A cluster does not share with itself: name only the others");
+                problems.add(declaration.location(), "A cluster does not share with itself: name only the others");
             } else if (clusters.containsKey(declaration.other())) {
                 checkOtherCluster(declaration, clusters.get(declaration.other()), problems);
             } else {
@@ -61,28 +61,28 @@ public final class SharedZooKeeperCheck {
                         clusters.keySet().stream().map(ClusterName::value).toList())
                 .filter(suggestion -> NearestWord.editDistance(otherName, suggestion) <= MAX_EDIT_DISTANCE)
                 .ifPresent(suggestion -> problems.add(
-                        declaration.place(), "'" + otherName + "' is not a cluster in this file: did you mean '" + suggestion + "'?"));
+                        declaration.location(), "'" + otherName + "' is not a cluster in this file: did you mean '" + suggestion + "'?"));
     }
 
     private void checkOtherCluster(Declaration declaration, ClusterKind kind, ProblemCollector problems) {
         if (kind == ClusterKind.KAFKA) {
             checkReciprocity(declaration, problems);
         } else {
-            problems.add(declaration.place(), "'" + declaration.other() + "' is not a Kafka cluster: it has no ZooKeeper to share");
+            problems.add(declaration.location(), "'" + declaration.other() + "' is not a Kafka cluster: it has no ZooKeeper to share");
         }
     }
 
     private void checkReciprocity(Declaration declaration, ProblemCollector problems) {
         if (!pairs.contains(List.of(declaration.other(), declaration.cluster()))) {
             problems.add(
-                    declaration.place(),
+                    declaration.location(),
                     "'" + declaration.other() + "' does not list it in return: add '" + declaration.cluster()
                             + "' to its metadata.sharedWith");
         }
         String path = chroots.getOrDefault(declaration.cluster(), "/");
         if (path.equals(chroots.getOrDefault(declaration.other(), "/"))) {
             problems.add(
-                    declaration.place(),
+                    declaration.location(),
                     "'" + declaration.other() + "' has the same chroot " + path
                             + ": clusters in one ZooKeeper need a path each");
         }

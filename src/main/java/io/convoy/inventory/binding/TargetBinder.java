@@ -63,9 +63,9 @@ final class TargetBinder {
     private final ProblemCollector problems;
     private final DatacenterBinder datacenterBinder;
 
-    TargetBinder(ProblemCollector problems, DatacenterBinder datacenters) {
+    TargetBinder(ProblemCollector problems, DatacenterBinder datacenterBinder) {
         this.problems = problems;
-        this.datacenterBinder = datacenters;
+        this.datacenterBinder = datacenterBinder;
     }
 
     Optional<MigrationTarget> bind(SourceItem item, Optional<ClusterKind> kind) {

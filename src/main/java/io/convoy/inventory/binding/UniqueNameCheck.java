@@ -27,30 +27,30 @@ final class UniqueNameCheck {
      * Adds to the node count and returns whether it is still within the limit. Call this before generating the nodes'
      * names.
      */
-    boolean tryAddNodes(long additionalNodes, SourceLocation place) {
+    boolean tryAddNodes(long additionalNodes, SourceLocation location) {
         nodeCount += additionalNodes;
         if (nodeCount > MAX_NODES) {
             problems.add(
-                    place,
+                    location,
                     "With this datacenter the cluster and its target have " + nodeCount + " nodes: more than " + MAX_NODES
                             + " must be a typing error");
         }
         return nodeCount <= MAX_NODES;
     }
 
-    void registerDatacenter(String name, SourceLocation place) {
-        requireUnique("Datacenter '" + name + "'", place);
+    void registerDatacenter(String name, SourceLocation location) {
+        requireUnique("Datacenter '" + name + "'", location);
     }
 
-    void registerNode(Node node, SourceLocation place) {
-        requireUnique("Node '" + node.name() + "'", place);
-        node.address().ifPresent(address -> requireUnique("Address " + address, place));
+    void registerNode(Node node, SourceLocation location) {
+        requireUnique("Node '" + node.name() + "'", location);
+        node.address().ifPresent(address -> requireUnique("Address " + address, location));
     }
 
-    private void requireUnique(String description, SourceLocation place) {
-        SourceLocation firstPlace = firstPlaces.putIfAbsent(description, place);
+    private void requireUnique(String description, SourceLocation location) {
+        SourceLocation firstPlace = firstPlaces.putIfAbsent(description, location);
         if (firstPlace != null) {
-            problems.add(place, description + " is in this cluster already, in line " + firstPlace.line());
+            problems.add(location, description + " is in this cluster already, in line " + firstPlace.line());
         }
     }
 }

@@ -22,7 +22,7 @@ public record ClusterDocument(String json) {
         try {
             return new ClusterDocument(JSON.writeValueAsString(ClusterSerializer.toTree(cluster)));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Texts, numbers, lists and maps can be written as JSON", e);
+            throw new IllegalStateException("The cluster could not be serialized as JSON", e);
         }
     }
 

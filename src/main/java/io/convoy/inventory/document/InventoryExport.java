@@ -39,7 +39,7 @@ public final class InventoryExport {
         try {
             return JSON.writeValueAsString(toTree(fleet.name(), fleet.clusters())) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Texts, numbers, lists and maps can be written as JSON", e);
+            throw new IllegalStateException("The inventory could not be serialized as JSON", e);
         }
     }
 

@@ -21,27 +21,27 @@ public final class ImportNotes {
     private final Map<String, SourceLocation> questions = new LinkedHashMap<>();
 
     /** Notes the format that was detected for a file. */
-    public void addFormat(SourceLocation place, String text) {
-        formats.add(prefixWithFile(place, text));
+    public void addFormat(SourceLocation location, String text) {
+        formats.add(prefixWithFile(location, text));
     }
 
-    public void addSummary(SourceLocation place, String text) {
-        summaries.add(prefixWithFile(place, text));
+    public void addSummary(SourceLocation location, String text) {
+        summaries.add(prefixWithFile(location, text));
     }
 
     /** Notes a value that was inferred rather than stated in the file. */
-    public void addGuess(SourceLocation place, String text) {
-        add(guesses, place, text);
+    public void addGuess(SourceLocation location, String text) {
+        add(guesses, location, text);
     }
 
     /** Notes content that was not imported. */
-    public void addIgnored(SourceLocation place, String text) {
-        add(ignoredItems, place, text);
+    public void addIgnored(SourceLocation location, String text) {
+        add(ignoredItems, location, text);
     }
 
     /** Notes missing information that only the operator can supply. */
-    public void addQuestion(SourceLocation place, String text) {
-        add(questions, place, text);
+    public void addQuestion(SourceLocation location, String text) {
+        add(questions, location, text);
     }
 
     public SourceReport toReport() {
@@ -53,15 +53,15 @@ public final class ImportNotes {
                 List.copyOf(questions.keySet()));
     }
 
-    private static void add(Map<String, SourceLocation> notes, SourceLocation place, String text) {
+    private static void add(Map<String, SourceLocation> notes, SourceLocation location, String text) {
         if (notes.size() < MAX_NOTES_PER_KIND) {
-            notes.putIfAbsent(text, place);
+            notes.putIfAbsent(text, location);
         }
     }
 
     /** Prefixes the text with the file's name, if it has one, as in {@code hosts.csv: a table}. */
-    private static String prefixWithFile(SourceLocation place, String text) {
-        return place.fileName().isEmpty() ? text : place.fileName() + ": " + text;
+    private static String prefixWithFile(SourceLocation location, String text) {
+        return location.fileName().isEmpty() ? text : location.fileName() + ": " + text;
     }
 
     /** Prefixes each note with its location, as in {@code line 4: this row is a total}. */

@@ -57,7 +57,7 @@ public final class JsonTreeParser {
                 tree.addScalar(line, column, parser.getText());
             case VALUE_NULL -> tree.addNull(line, column);
             case NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
-                throw new IllegalStateException("A parser of text meets no " + token);
+                throw new IllegalStateException("Unexpected JSON token " + token);
         }
     }
 

@@ -38,10 +38,10 @@ public final class ProblemCollector {
     private String advice = "";
     private int count;
 
-    public void add(SourceLocation place, String message) {
+    public void add(SourceLocation location, String message) {
         count++;
         if (listedProblems.size() < MAX_LISTED) {
-            listedProblems.add(place.toProblem(message));
+            listedProblems.add(location.toProblem(message));
         }
     }
 
@@ -90,17 +90,17 @@ public final class ProblemCollector {
      * Returns the parser's result. If the parser throws {@link IllegalArgumentException}, records the message as a
      * problem at the location and returns empty.
      */
-    public <T> Optional<T> tryParse(SourceLocation place, Supplier<T> parser) {
+    public <T> Optional<T> tryParse(SourceLocation location, Supplier<T> parser) {
         try {
             return Optional.of(parser.get());
         } catch (IllegalArgumentException e) {
-            add(place, String.valueOf(e.getMessage()));
+            add(location, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
 
-    public Refusal addAndReject(SourceLocation place, String message) {
-        add(place, message);
+    public Refusal addAndReject(SourceLocation location, String message) {
+        add(location, message);
         return toRefusal();
     }
 

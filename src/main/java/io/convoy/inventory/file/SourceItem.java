@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node of the syntax tree into which all file formats are parsed, before it is bound to the model. Each node knows
- * its location in the file.
+ * A node of the syntax tree into which all file formats are parsed, before it is bound to the model. Its {@code place}
+ * is its location in the file.
  */
 public sealed interface SourceItem {
 

@@ -26,11 +26,11 @@ public record SourceLocation(int line, int column, @Nullable SourceLocation pare
 
     /** Returns the name of the file; empty if the import has only one file. */
     public String fileName() {
-        SourceLocation place = this;
-        while (place.parent != null) {
-            place = place.parent;
+        SourceLocation location = this;
+        while (location.parent != null) {
+            location = location.parent;
         }
-        return place.token;
+        return location.token;
     }
 
     /** Describes the location for messages, as {@code line 4} or {@code line 4 of hosts.csv}. */

@@ -46,7 +46,7 @@ final class TreeBuilder {
         problems.reserveMemory(KEY_BYTES);
         Branch branch = openBranches.element();
         branch.key = intern(text);
-        branch.keyPlace = branch.place.child(line, column, branch.key);
+        branch.keyLocation = branch.location.child(line, column, branch.key);
     }
 
     void addScalar(int line, int column, String text) {
@@ -83,8 +83,8 @@ final class TreeBuilder {
         Branch branch = openBranches.pop();
         add(
                 branch.isMapping
-                        ? new SourceItem.Mapping(branch.place, branch.entries, Map.of())
-                        : new SourceItem.Sequence(branch.place, branch.items));
+                        ? new SourceItem.Mapping(branch.location, branch.entries, Map.of())
+                        : new SourceItem.Sequence(branch.location, branch.items));
     }
 
     /** Adds an existing item again at the current position, without copying it, as a YAML alias requires. */
@@ -103,11 +103,11 @@ final class TreeBuilder {
 
     private void startBranch(int line, int column, boolean isMapping) {
         problems.reserveMemory(BRANCH_BYTES);
-        SourceLocation place = nextLocation(line, column);
+        SourceLocation location = nextLocation(line, column);
         if (openBranches.size() >= maxDepth) {
-            throw problems.addAndReject(place, "Nested deeper than " + maxDepth + " levels, which an inventory never is");
+            throw problems.addAndReject(location, "Nested deeper than " + maxDepth + " levels, which an inventory never is");
         }
-        openBranches.push(new Branch(place, isMapping));
+        openBranches.push(new Branch(location, isMapping));
     }
 
     private SourceLocation nextLocation(int line, int column) {
@@ -116,7 +116,7 @@ final class TreeBuilder {
             return problems.rootLocation(line, column);
         }
         String token = branch.key == null ? String.valueOf(branch.items.size()) : branch.key;
-        return branch.place.child(line, column, token);
+        return branch.location.child(line, column, token);
     }
 
     private void add(SourceItem item) {
@@ -124,10 +124,10 @@ final class TreeBuilder {
         Branch branch = openBranches.peek();
         if (branch == null) {
             root = item;
-        } else if (branch.key == null || branch.keyPlace == null) {
+        } else if (branch.key == null || branch.keyLocation == null) {
             branch.items.add(item);
         } else {
-            addEntry(branch, branch.key, new Entry(branch.keyPlace, item));
+            addEntry(branch, branch.key, new Entry(branch.keyLocation, item));
         }
     }
 
@@ -145,15 +145,15 @@ final class TreeBuilder {
     /** A mapping or list whose end has not been parsed yet. */
     private static final class Branch {
 
-        private final SourceLocation place;
+        private final SourceLocation location;
         private final boolean isMapping;
         private final Map<String, Entry> entries = new LinkedHashMap<>();
         private final List<SourceItem> items = new ArrayList<>();
         private @Nullable String key;
-        private @Nullable SourceLocation keyPlace;
+        private @Nullable SourceLocation keyLocation;
 
-        private Branch(SourceLocation place, boolean isMapping) {
-            this.place = place;
+        private Branch(SourceLocation location, boolean isMapping) {
+            this.location = location;
             this.isMapping = isMapping;
         }
     }

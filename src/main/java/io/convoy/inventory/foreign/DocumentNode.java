@@ -87,7 +87,7 @@ public record DocumentNode(SourceItem item) {
         return entries;
     }
 
-    public SourceLocation place() {
+    public SourceLocation location() {
         return item.place();
     }
 

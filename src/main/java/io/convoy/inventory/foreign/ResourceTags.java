@@ -60,11 +60,11 @@ public record ResourceTags(Map<String, DocumentNode> entries) {
         entries.forEach((key, value) -> {
             Optional<Column> column = Column.findByVariableName(key).filter(candidate -> !EXCLUDED_COLUMNS.contains(candidate));
             if (column.isPresent()) {
-                row.with(column.get(), value.place(), value.text());
+                row.with(column.get(), value.location(), value.text());
             } else if (!key.equalsIgnoreCase("name")
                     && !key.toLowerCase(Locale.ROOT).startsWith("aws:")
                     && Column.findByVariableName(key).isEmpty()) {
-                row.withLabel(key, value.place(), value.text());
+                row.withLabel(key, value.location(), value.text());
             }
         });
     }

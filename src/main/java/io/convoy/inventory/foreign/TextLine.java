@@ -20,7 +20,7 @@ public record TextLine(ProblemCollector problems, int number, String text) {
         return lines;
     }
 
-    public SourceLocation place() {
+    public SourceLocation location() {
         return problems.rootLocation(number, 1);
     }
 }

@@ -46,22 +46,22 @@ final class AccessAssembler {
         }
     }
 
-    Optional<SourceItem> buildAccess(SourceLocation place) {
+    Optional<SourceItem> buildAccess(SourceLocation location) {
         return contactPoints.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Mapping(place, Map.of("contactPoints", toListEntry(place, contactPoints)), Map.of()));
+                : Optional.of(new Mapping(location, Map.of("contactPoints", toListEntry(location, contactPoints)), Map.of()));
     }
 
-    Optional<SourceItem> buildMetadata(SourceLocation place) {
+    Optional<SourceItem> buildMetadata(SourceLocation location) {
         Map<String, Entry> entries = new LinkedHashMap<>(metadata.entries());
         if (!zooKeeperServers.isEmpty()) {
-            entries.put("servers", toListEntry(place, zooKeeperServers));
-            entries.putIfAbsent("mode", new Entry(place, new Scalar(place, "zookeeper")));
+            entries.put("servers", toListEntry(location, zooKeeperServers));
+            entries.putIfAbsent("mode", new Entry(location, new Scalar(location, "zookeeper")));
         }
-        return entries.isEmpty() ? Optional.empty() : Optional.of(new Mapping(place, entries, Map.of()));
+        return entries.isEmpty() ? Optional.empty() : Optional.of(new Mapping(location, entries, Map.of()));
     }
 
-    private static Entry toListEntry(SourceLocation place, Map<String, SourceItem> items) {
-        return new Entry(place, new Sequence(place, List.copyOf(items.values())));
+    private static Entry toListEntry(SourceLocation location, Map<String, SourceItem> items) {
+        return new Entry(location, new Sequence(location, List.copyOf(items.values())));
     }
 }

@@ -20,7 +20,7 @@ final class ClusterAssembler {
     private static final List<Column> CLUSTER_COLUMNS = List.of(Column.KIND, Column.VERSION, Column.ENVIRONMENT, Column.TIER);
     private static final List<Column> OWNER_COLUMNS = List.of(Column.TEAM, Column.CONTACT);
 
-    private final SourceLocation place;
+    private final SourceLocation location;
     private final ProblemCollector problems;
     private final ValueNormalizer normalizer;
     private final MergedFacts clusterFacts;
@@ -39,7 +39,7 @@ final class ClusterAssembler {
     private final Map<String, Scalar> guessedEnvironments = new LinkedHashMap<>();
 
     ClusterAssembler(FactRow firstRow, String name, SourceMapping mapping, ProblemCollector problems) {
-        this.place = firstRow.place();
+        this.location = firstRow.location();
         this.problems = problems;
         this.normalizer = new ValueNormalizer(problems.notes());
         String subject = "Cluster " + Quoted.of(name);
@@ -52,7 +52,7 @@ final class ClusterAssembler {
         if (!name.isEmpty()) {
             clusterFacts.add(
                     "name",
-                    new Scalar(firstRow.findValue(Column.CLUSTER).map(Scalar::place).orElse(place), name));
+                    new Scalar(firstRow.findValue(Column.CLUSTER).map(Scalar::place).orElse(location), name));
         }
     }
 
@@ -104,10 +104,10 @@ final class ClusterAssembler {
             return;
         }
         Optional<String> environmentFromName = EnvironmentNames.findInName(clusterFacts.getText("name"));
-        environmentFromName.ifPresent(environment -> clusterFacts.add(Column.ENVIRONMENT.header(), new Scalar(place, environment)));
+        environmentFromName.ifPresent(environment -> clusterFacts.add(Column.ENVIRONMENT.header(), new Scalar(location, environment)));
         problems.notes()
                 .addGuess(
-                        place,
+                        location,
                         environmentFromName.map(environment -> "environment '" + environment + "': the cluster is called "
                                         + Quoted.of(clusterFacts.getText("name")))
                                 .orElse("a cluster counts as production if no file gives its environment"));
@@ -121,7 +121,7 @@ final class ClusterAssembler {
         if (guessedEnvironments.size() > 1) {
             String environments = String.join(" and in ", guessedEnvironments.keySet());
             problems.add(
-                    place,
+                    location,
                     "Cluster " + Quoted.of(name()) + " seems to be in " + environments
                             + ": if these are several clusters, give them different names; if it is one, set its"
                             + " environment in a mapping (--mapping FILE): 'values: {environment: production}'");
@@ -143,43 +143,43 @@ final class ClusterAssembler {
         String name = clusterFacts.has("name") ? Quoted.of(clusterFacts.getText("name")) : "the cluster";
         if (!clusterFacts.has("name")) {
             problems.add(
-                    place,
+                    location,
                     "The files do not name the cluster: set it in a mapping (--mapping FILE), as in 'values: {cluster:"
                             + " orders}'");
         }
         if (!clusterFacts.has("kind")) {
             problems.add(
-                    place,
+                    location,
                     "The files do not say whether " + name + " is a cassandra or a kafka cluster: set it in a mapping"
                             + " (--mapping FILE), as in 'values: {kind: kafka}'");
         } else if (!clusterFacts.has("version")) {
             problems.add(
-                    place,
+                    location,
                     "The files do not say which version " + name + " has: set it in a mapping (--mapping FILE), as in"
                             + " 'values: {version: 1.2.3}', or import it together with a file that has the version");
         }
         if (datacenters.isEmpty()) {
-            problems.add(place, "The files list no node of " + name + ": import them together with one that does");
+            problems.add(location, "The files list no node of " + name + ": import them together with one that does");
         }
     }
 
     SourceItem buildTree() {
         Map<String, Entry> entries = new LinkedHashMap<>(clusterFacts.entries());
-        sizeAssembler.computeTotal(place).ifPresent(size -> putEntry(entries, "dataSize", size));
-        putEntry(entries, "owner", new Mapping(place, owner.entries(), Map.of()));
-        putEntry(entries, "labels", new Mapping(place, labels.entries(), Map.of()));
-        putEntry(entries, "datacenters", new Sequence(place, datacenters.buildTrees(fromTable)));
-        accessAssembler.buildAccess(place).ifPresent(access -> putEntry(entries, "access", access));
+        sizeAssembler.computeTotal(location).ifPresent(size -> putEntry(entries, "dataSize", size));
+        putEntry(entries, "owner", new Mapping(location, owner.entries(), Map.of()));
+        putEntry(entries, "labels", new Mapping(location, labels.entries(), Map.of()));
+        putEntry(entries, "datacenters", new Sequence(location, datacenters.buildTrees(fromTable)));
+        accessAssembler.buildAccess(location).ifPresent(access -> putEntry(entries, "access", access));
         if (!fromTable && !entries.containsKey("access")) {
             problems.notes()
                     .addQuestion(
-                            place,
+                            location,
                             "Cluster " + Quoted.of(clusterFacts.getText("name"))
                                     + ": no file says how Convoy can reach it. Write the result to a file (--write"
                                     + " FILE) and add access.contactPoints");
         }
-        accessAssembler.buildMetadata(place).ifPresent(metadata -> putEntry(entries, "metadata", metadata));
-        return new Mapping(place, entries, COLUMN_BY_KEY);
+        accessAssembler.buildMetadata(location).ifPresent(metadata -> putEntry(entries, "metadata", metadata));
+        return new Mapping(location, entries, COLUMN_BY_KEY);
     }
 
     static void putEntry(Map<String, Entry> entries, String key, SourceItem value) {

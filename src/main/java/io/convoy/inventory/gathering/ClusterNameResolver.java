@@ -69,7 +69,7 @@ final class ClusterNameResolver {
         if (soleClusterName.isEmpty()) {
             return "";
         }
-        notes.addGuess(row.place(), "this is about " + Quoted.of(soleClusterName) + ", the only cluster that is named");
+        notes.addGuess(row.location(), "this entry is assigned to " + Quoted.of(soleClusterName) + ", the only cluster that is named");
         return resolvedNames.computeIfAbsent(soleClusterName, name -> toInventoryName(row, name));
     }
 
@@ -82,7 +82,7 @@ final class ClusterNameResolver {
         if (ClusterName.isValid(sourceName) || !ClusterName.isValid(label) || collidesWithOtherName(label, sourceName)) {
             return sourceName;
         }
-        notes.addGuess(row.place(), "cluster " + Quoted.of(sourceName) + " is called " + label + " in the inventory");
+        notes.addGuess(row.location(), "cluster " + Quoted.of(sourceName) + " is called " + label + " in the inventory");
         return label;
     }
 

@@ -43,14 +43,14 @@ final class DataSizeAssembler {
         return !row.isHost() || countedHosts.add(row.getText(Column.ADDRESS) + " " + row.getText(Column.HOST));
     }
 
-    Optional<Scalar> computeTotal(SourceLocation place) {
+    Optional<Scalar> computeTotal(SourceLocation location) {
         resolveHostSizes();
         if (clusterFacts.has("dataSize")) {
             return clusterFacts.entries().values().stream()
                     .map(entry -> (Scalar) entry.value())
                     .findFirst();
         }
-        return totalLoadBytes == 0 ? Optional.empty() : Optional.of(new Scalar(place, totalLoadBytes + "B"));
+        return totalLoadBytes == 0 ? Optional.empty() : Optional.of(new Scalar(location, totalLoadBytes + "B"));
     }
 
     /**

@@ -41,7 +41,7 @@ final class DatacenterAssembler {
     private final Map<List<String>, Scalar> nodeCountsByRack = new HashMap<>();
     private final Map<String, String> firstSpellings = new HashMap<>();
 
-    private record DatacenterDraft(SourceLocation place, MergedFacts facts, List<SourceItem> racks, List<SourceItem> nodes) {}
+    private record DatacenterDraft(SourceLocation location, MergedFacts facts, List<SourceItem> racks, List<SourceItem> nodes) {}
 
     DatacenterAssembler(String subject, SourceMapping mapping, ProblemCollector problems) {
         this.subject = subject;
@@ -61,19 +61,19 @@ final class DatacenterAssembler {
     }
 
     boolean isEmpty() {
-        return datacenters.isEmpty() && nodes.all().isEmpty();
+        return datacenters.isEmpty() && nodes.drafts().isEmpty();
     }
 
     private void checkHostCount(FactRow row) {
         String nodeCount = row.getText(Column.NODES);
         if (!nodeCount.isEmpty() && !nodeCount.equals("1")) {
             problems.add(
-                    row.place(), "This row names one host and counts " + Quoted.of(nodeCount) + ": write 1, or nothing");
+                    row.location(), "This row names one host and counts " + Quoted.of(nodeCount) + ": write 1, or nothing");
         }
     }
 
     private void addRack(FactRow row) {
-        DatacenterDraft datacenter = getOrCreateDatacenter(resolveDatacenterName(row), row.place());
+        DatacenterDraft datacenter = getOrCreateDatacenter(resolveDatacenterName(row), row.location());
         row.copyValue(Column.DATACENTER, datacenter.facts(), "name");
         row.findValue(Column.PROVIDER)
                 .ifPresent(fact -> datacenter.facts().add("provider", normalizer.normalize(Column.PROVIDER, fact)));
@@ -85,10 +85,10 @@ final class DatacenterAssembler {
         mapping.fillDefault(Column.RACK, rack, "name");
         mapping.fillDefault(Column.NODE_SIZE, rack, "nodeSize");
         if (!row.isFromTable() && !rack.has("name")) {
-            rack.add("name", new Scalar(row.place(), UNKNOWN));
+            rack.add("name", new Scalar(row.location(), UNKNOWN));
         }
         if (!isCountedElsewhere(resolveDatacenterName(row), rack, row)) {
-            datacenter.racks().add(new Mapping(row.place(), rack.entries(), RACK_COLUMNS));
+            datacenter.racks().add(new Mapping(row.location(), rack.entries(), RACK_COLUMNS));
         }
     }
 
@@ -98,14 +98,14 @@ final class DatacenterAssembler {
      */
     private boolean isCountedElsewhere(String datacenter, MergedFacts rack, FactRow row) {
         List<String> key = List.of(datacenter, rack.getText("name"), rack.getText("nodeSize"));
-        Scalar nodeCount = new Scalar(row.place(), rack.getText("nodes"));
+        Scalar nodeCount = new Scalar(row.location(), rack.getText("nodes"));
         Scalar earlierCount = nodeCountsByRack.putIfAbsent(key, nodeCount);
-        if (earlierCount == null || earlierCount.place().fileName().equals(row.place().fileName())) {
+        if (earlierCount == null || earlierCount.place().fileName().equals(row.location().fileName())) {
             return false;
         }
         if (!earlierCount.text().equals(nodeCount.text())) {
             problems.add(
-                    row.place(),
+                    row.location(),
                     "Rack " + Quoted.of(key.get(1)) + " of " + subject + " has " + earlierCount.text() + " nodes in "
                             + earlierCount.place().describeLine() + " and " + nodeCount.text() + " here: correct one of the files");
         }
@@ -123,11 +123,11 @@ final class DatacenterAssembler {
                 : name.isEmpty() ? row.getText(Column.REGION) : name;
     }
 
-    private DatacenterDraft getOrCreateDatacenter(String name, SourceLocation place) {
+    private DatacenterDraft getOrCreateDatacenter(String name, SourceLocation location) {
         return datacenters.computeIfAbsent(
                 name,
                 key -> new DatacenterDraft(
-                        place,
+                        location,
                         new MergedFacts("Datacenter " + Quoted.of(key) + " of " + subject, problems),
                         new ArrayList<>(),
                         new ArrayList<>()));
@@ -138,12 +138,12 @@ final class DatacenterAssembler {
      * noted.
      */
     List<SourceItem> buildTrees(boolean fromTable) {
-        Set<String> datacenterNames = nodes.all().stream()
+        Set<String> datacenterNames = nodes.drafts().stream()
                 .map(node -> node.getText(Column.DATACENTER))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
         String soleDatacenter = datacenterNames.size() == 1 ? datacenterNames.iterator().next() : "";
-        nodes.all().forEach(node -> assignToDatacenter(node, soleDatacenter));
+        nodes.drafts().forEach(node -> assignToDatacenter(node, soleDatacenter));
         return datacenters.entrySet().stream()
                 .map(entry -> buildTree(entry.getKey(), entry.getValue(), fromTable))
                 .toList();
@@ -152,7 +152,7 @@ final class DatacenterAssembler {
     private void assignToDatacenter(NodeDraft node, String soleDatacenter) {
         String statedName = node.getText(Column.DATACENTER);
         String fallbackName = soleDatacenter.isEmpty() ? node.getText(Column.REGION) : soleDatacenter;
-        DatacenterDraft datacenter = getOrCreateDatacenter(statedName.isEmpty() && !node.fromTable() ? fallbackName : statedName, node.place());
+        DatacenterDraft datacenter = getOrCreateDatacenter(statedName.isEmpty() && !node.fromTable() ? fallbackName : statedName, node.location());
         Map<String, Entry> facts = node.facts().entries();
         copyValue(facts, Column.DATACENTER, datacenter.facts(), "name");
         copyValue(facts, Column.PROVIDER, datacenter.facts(), "provider");
@@ -165,9 +165,9 @@ final class DatacenterAssembler {
         mapping.fillDefault(Column.RACK, nodeFacts, "rack");
         mapping.fillDefault(Column.NODE_SIZE, nodeFacts, "nodeSize");
         if (!node.fromTable() && !nodeFacts.has("rack")) {
-            nodeFacts.add("rack", new Scalar(node.place(), UNKNOWN));
+            nodeFacts.add("rack", new Scalar(node.location(), UNKNOWN));
         }
-        datacenter.nodes().add(new Mapping(node.place(), nodeFacts.entries(), NODE_COLUMNS));
+        datacenter.nodes().add(new Mapping(node.location(), nodeFacts.entries(), NODE_COLUMNS));
     }
 
     private static void copyValue(Map<String, Entry> facts, Column column, MergedFacts target, String key) {
@@ -193,25 +193,25 @@ final class DatacenterAssembler {
                             "the numbers of nodes: other lines or files name each of them");
         }
         if (!datacenter.racks().isEmpty() && !hasNamedNodes) {
-            ClusterAssembler.putEntry(entries, "racks", new Sequence(datacenter.place(), datacenter.racks()));
+            ClusterAssembler.putEntry(entries, "racks", new Sequence(datacenter.location(), datacenter.racks()));
         }
         if (!datacenter.nodes().isEmpty()) {
-            ClusterAssembler.putEntry(entries, "nodes", new Sequence(datacenter.place(), datacenter.nodes()));
+            ClusterAssembler.putEntry(entries, "nodes", new Sequence(datacenter.location(), datacenter.nodes()));
         }
-        return new Mapping(datacenter.place(), entries, fromTable ? COLUMN_BY_KEY : Map.of());
+        return new Mapping(datacenter.location(), entries, fromTable ? COLUMN_BY_KEY : Map.of());
     }
 
     private void fillUnknownValues(String name, DatacenterDraft datacenter) {
         if (!datacenter.facts().has("name")) {
-            datacenter.facts().add("name", new Scalar(datacenter.place(), name.isEmpty() ? UNKNOWN : name));
+            datacenter.facts().add("name", new Scalar(datacenter.location(), name.isEmpty() ? UNKNOWN : name));
         }
         for (String key : List.of("provider", "region")) {
             if (!datacenter.facts().has(key)) {
-                datacenter.facts().add(key, new Scalar(datacenter.place(), UNKNOWN));
+                datacenter.facts().add(key, new Scalar(datacenter.location(), UNKNOWN));
                 problems.notes()
                         .addQuestion(
-                                datacenter.place(),
-                                subject + ": no file says its " + key + "; a mapping may, as in 'values: {" + key
+                                datacenter.location(),
+                                subject + ": no file gives its " + key + "; set it in a mapping, as in 'values: {" + key
                                         + ": …}'");
             }
         }

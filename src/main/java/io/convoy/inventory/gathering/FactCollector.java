@@ -80,7 +80,7 @@ public final class FactCollector {
     public void guessValue(FactRow row, Column column, String text, String reason) {
         if (row.getText(column).isEmpty() && mapping.findDefault(column).isEmpty() && !text.isBlank()) {
             row.setGuessed(column, text);
-            problems.notes().addGuess(row.place(), column.header() + " '" + text + "': " + reason);
+            problems.notes().addGuess(row.location(), column.header() + " '" + text + "': " + reason);
         }
     }
 
@@ -153,13 +153,13 @@ public final class FactCollector {
     }
 
     private SourceItem buildDocument(String fleetName, List<SourceItem> clusters) {
-        SourceLocation place = SourceLocation.root(1, 1);
+        SourceLocation location = SourceLocation.root(1, 1);
         Map<String, Entry> entries = new LinkedHashMap<>();
-        entries.put("apiVersion", toEntry(new Scalar(place, "convoy/v1")));
-        entries.put("kind", toEntry(new Scalar(place, "Inventory")));
-        entries.put("fleet", toEntry(new Scalar(place, fleetName)));
-        entries.put("clusters", toEntry(new Sequence(place, clusters)));
-        return new Mapping(place, entries, Map.of());
+        entries.put("apiVersion", toEntry(new Scalar(location, "convoy/v1")));
+        entries.put("kind", toEntry(new Scalar(location, "Inventory")));
+        entries.put("fleet", toEntry(new Scalar(location, fleetName)));
+        entries.put("clusters", toEntry(new Sequence(location, clusters)));
+        return new Mapping(location, entries, Map.of());
     }
 
     private static Entry toEntry(SourceItem item) {

@@ -12,37 +12,37 @@ import java.util.Set;
 /** The values that one location in a source gives for a node, or a group of identical nodes, and for their cluster. */
 public final class FactRow {
 
-    private final SourceLocation place;
+    private final SourceLocation location;
     private final boolean fromTable;
     private final Map<Column, Scalar> facts = new EnumMap<>(Column.class);
     private final Map<String, Scalar> labels = new LinkedHashMap<>();
     private final Set<Column> guessedColumns = EnumSet.noneOf(Column.class);
 
-    private FactRow(SourceLocation place, boolean fromTable) {
-        this.place = place;
+    private FactRow(SourceLocation location, boolean fromTable) {
+        this.location = location;
         this.fromTable = fromTable;
     }
 
     /** Creates a row of a hand-written table. A missing required value is an error. */
-    public static FactRow fromTable(SourceLocation place) {
-        return new FactRow(place, true);
+    public static FactRow fromTable(SourceLocation location) {
+        return new FactRow(location, true);
     }
 
     /** Creates a row from a tool's output. Values may be missing, because a tool does not know everything. */
-    public static FactRow fromTool(SourceLocation place) {
-        return new FactRow(place, false);
+    public static FactRow fromTool(SourceLocation location) {
+        return new FactRow(location, false);
     }
 
     /** Sets a column's value, unless the text is blank or the column already has a value. */
-    public FactRow with(Column column, SourceLocation valuePlace, String text) {
+    public FactRow with(Column column, SourceLocation valueLocation, String text) {
         if (!text.isBlank()) {
-            facts.putIfAbsent(column, new Scalar(valuePlace, text.strip()));
+            facts.putIfAbsent(column, new Scalar(valueLocation, text.strip()));
         }
         return this;
     }
 
     public FactRow with(Column column, String text) {
-        return with(column, place, text);
+        return with(column, location, text);
     }
 
     /** Sets a column's value and marks it as inferred rather than stated. */
@@ -55,9 +55,9 @@ public final class FactRow {
         return guessedColumns.contains(column);
     }
 
-    public FactRow withLabel(String key, SourceLocation valuePlace, String text) {
+    public FactRow withLabel(String key, SourceLocation valueLocation, String text) {
         if (!text.isBlank()) {
-            labels.putIfAbsent(key, new Scalar(valuePlace, text.strip()));
+            labels.putIfAbsent(key, new Scalar(valueLocation, text.strip()));
         }
         return this;
     }
@@ -67,7 +67,7 @@ public final class FactRow {
      * a count.
      */
     public FactRow copyForHost(String host) {
-        FactRow row = new FactRow(place, fromTable);
+        FactRow row = new FactRow(location, fromTable);
         row.facts.putAll(facts);
         row.labels.putAll(labels);
         row.guessedColumns.addAll(guessedColumns);
@@ -88,8 +88,8 @@ public final class FactRow {
         return labels;
     }
 
-    SourceLocation place() {
-        return place;
+    SourceLocation location() {
+        return location;
     }
 
     boolean isFromTable() {

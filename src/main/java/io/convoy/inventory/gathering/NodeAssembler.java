@@ -23,7 +23,7 @@ final class NodeAssembler {
     private final Map<String, NodeDraft> nodesByNameOrAddress = new HashMap<>();
 
     /** A node being assembled. Its facts are keyed by column header. */
-    record NodeDraft(SourceLocation place, boolean fromTable, MergedFacts facts) {
+    record NodeDraft(SourceLocation location, boolean fromTable, MergedFacts facts) {
 
         String getText(Column column) {
             return facts.getText(column.header());
@@ -36,7 +36,7 @@ final class NodeAssembler {
         private boolean canMergeWith(FactRow row) {
             return !fromTable
                     || !row.isFromTable()
-                    || !place.fileName().equals(row.place().fileName());
+                    || !location.fileName().equals(row.location().fileName());
         }
     }
 
@@ -61,7 +61,7 @@ final class NodeAssembler {
         NodeDraft node = nodesByNameOrAddress.getOrDefault(name, nodesByNameOrAddress.get(address));
         if (node == null || !node.canMergeWith(row)) {
             String displayName = name.isEmpty() ? address : name;
-            node = new NodeDraft(row.place(), row.isFromTable(), new MergedFacts("Node '" + displayName + "'", problems));
+            node = new NodeDraft(row.location(), row.isFromTable(), new MergedFacts("Node '" + displayName + "'", problems));
             nodes.add(node);
         }
         for (String key : List.of(name, address)) {
@@ -72,7 +72,7 @@ final class NodeAssembler {
         return node;
     }
 
-    List<NodeDraft> all() {
+    List<NodeDraft> drafts() {
         return nodes;
     }
 
@@ -80,6 +80,6 @@ final class NodeAssembler {
     static Scalar resolveName(NodeDraft node) {
         String name = node.getText(Column.HOST);
         return new Scalar(
-                node.place(), name.isEmpty() ? node.getText(Column.ADDRESS).replace(':', '-') : name);
+                node.location(), name.isEmpty() ? node.getText(Column.ADDRESS).replace(':', '-') : name);
     }
 }

@@ -41,7 +41,7 @@ public record KafkaMetadata(
                     "ZooKeeper servers are named when, and only when, the mode is zookeeper");
         }
         if (!usesZooKeeper && (chroot.isPresent() || !sharedWith.isEmpty() || credentials.isPresent())) {
-            throw new IllegalArgumentException("Only ZooKeeper has a chroot and a super user, and is shared");
+            throw new IllegalArgumentException("chroot, credentials and sharedWith apply only to the mode zookeeper");
         }
     }
 

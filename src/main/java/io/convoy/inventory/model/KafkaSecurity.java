@@ -21,7 +21,7 @@ public record KafkaSecurity(
 
     public KafkaSecurity {
         if (protocol.usesSasl() != mechanism.isPresent()) {
-            throw new IllegalArgumentException(protocol + " comes with a SASL mechanism if and only if it logs in");
+            throw new IllegalArgumentException(protocol + ": only SASL protocols have a SASL mechanism, and they need one");
         }
     }
 

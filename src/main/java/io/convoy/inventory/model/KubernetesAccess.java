@@ -33,7 +33,7 @@ public record KubernetesAccess(
         requireDnsLabel(namespace);
         requireDnsLabel(cluster);
         if (kubeconfig.isEmpty() && context.isPresent()) {
-            throw new IllegalArgumentException("A context is one of a kubeconfig: add 'kubeconfig', or remove it");
+            throw new IllegalArgumentException("'context' needs a kubeconfig: add 'kubeconfig', or remove 'context'");
         }
     }
 
@@ -43,7 +43,7 @@ public record KubernetesAccess(
      */
     public static SecretReference requireFileReference(SecretReference reference) {
         if (!reference.value().startsWith("file:")) {
-            throw new IllegalArgumentException("This is a file: write file:/path");
+            throw new IllegalArgumentException("This must be a file reference: write file:/path");
         }
         return reference;
     }

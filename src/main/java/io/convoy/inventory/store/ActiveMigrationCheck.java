@@ -49,7 +49,7 @@ final class ActiveMigrationCheck {
      */
     private static boolean changesNodesOrTarget(ChangedCluster changed) {
         return changed.facts().stream()
-                .anyMatch(fact ->
-                        fact.fact().startsWith("datacenters") || fact.fact().startsWith("target"));
+                .anyMatch(fieldChange ->
+                        fieldChange.fact().startsWith("datacenters") || fieldChange.fact().startsWith("target"));
     }
 }

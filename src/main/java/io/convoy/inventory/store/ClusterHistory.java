@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, UUID> {
 
     private static final int MAX_LISTED_CHANGES = 20;
-    private static final int MAX_FACTS = 20;
-    private static final int MAX_FACT_LENGTH = 300;
+    private static final int MAX_FIELD_CHANGES = 20;
+    private static final int MAX_LINE_LENGTH = 300;
 
     private final Clock clock;
 
@@ -43,20 +43,20 @@ public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, U
 
     /** Records a change to a cluster. Call this within the import's transaction. */
     void recordChange(ImportResult.ChangedCluster changed, Actor actor) {
-        int omittedCount = changed.facts().size() - MAX_FACTS;
+        int omittedCount = changed.facts().size() - MAX_FIELD_CHANGES;
         ClusterChangeRow row = new ClusterChangeRow();
         row.id = UUID.randomUUID();
         row.cluster = changed.name().value();
         row.at = clock.instant();
         row.actor = actor.name();
         row.facts = Stream.concat(
-                        changed.facts().stream().limit(MAX_FACTS).map(fact -> truncate(fact.toString())),
+                        changed.facts().stream().limit(MAX_FIELD_CHANGES).map(fieldChange -> truncate(fieldChange.toString())),
                         omittedCount > 0 ? Stream.of("and " + omittedCount + " more") : Stream.empty())
                 .toArray(String[]::new);
         persist(row);
     }
 
-    private static String truncate(String fact) {
-        return fact.length() > MAX_FACT_LENGTH ? fact.substring(0, MAX_FACT_LENGTH) + "…" : fact;
+    private static String truncate(String line) {
+        return line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "…" : line;
     }
 }

@@ -69,9 +69,9 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
     List<ChangedCluster> computeChanges(FleetUpdate update) {
         Map<String, ClusterRow> rows = findRows(listNames(update.changed()));
         List<ChangedCluster> changes = new ArrayList<>();
-        for (PendingCluster draft : update.changed()) {
-            ClusterDocument before = new ClusterDocument(requireRow(rows, draft).document);
-            changes.add(new ChangedCluster(draft.name(), FieldChange.between(before, draft.document())));
+        for (PendingCluster pendingCluster : update.changed()) {
+            ClusterDocument before = new ClusterDocument(requireRow(rows, pendingCluster).document);
+            changes.add(new ChangedCluster(pendingCluster.name(), FieldChange.between(before, pendingCluster.document())));
         }
         return changes;
     }
@@ -92,27 +92,27 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
     void applyUpdate(FleetUpdate update) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         Map<String, ClusterRow> rows = findRows(listNames(update.changed()));
-        update.changed().forEach(draft -> copyToRow(requireRow(rows, draft), draft, now));
-        for (PendingCluster draft : update.added()) {
+        update.changed().forEach(pendingCluster -> copyToRow(requireRow(rows, pendingCluster), pendingCluster, now));
+        for (PendingCluster pendingCluster : update.added()) {
             ClusterRow row = new ClusterRow();
-            row.name = draft.name().value();
+            row.name = pendingCluster.name().value();
             row.fleet = update.fleet();
-            copyToRow(row, draft, now);
+            copyToRow(row, pendingCluster, now);
             persist(row);
         }
     }
 
-    private static void copyToRow(ClusterRow row, PendingCluster draft, Instant now) {
-        row.kind = draft.cluster().kind().word();
-        row.document = draft.document().json();
-        row.digest = draft.digest().value();
+    private static void copyToRow(ClusterRow row, PendingCluster pendingCluster, Instant now) {
+        row.kind = pendingCluster.cluster().kind().word();
+        row.document = pendingCluster.document().json();
+        row.digest = pendingCluster.digest().value();
         row.importedAt = now;
     }
 
-    private static ClusterRow requireRow(Map<String, ClusterRow> rows, PendingCluster draft) {
-        ClusterRow row = rows.get(draft.name().value());
+    private static ClusterRow requireRow(Map<String, ClusterRow> rows, PendingCluster pendingCluster) {
+        ClusterRow row = rows.get(pendingCluster.name().value());
         if (row == null) {
-            throw new IllegalStateException("Cluster '" + draft.name() + "' was removed just now");
+            throw new IllegalStateException("Cluster '" + pendingCluster.name() + "' was removed just now");
         }
         return row;
     }
@@ -126,8 +126,8 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
         return rows;
     }
 
-    private static List<String> listNames(List<PendingCluster> drafts) {
-        return drafts.stream().map(draft -> draft.name().value()).toList();
+    private static List<String> listNames(List<PendingCluster> pendingClusters) {
+        return pendingClusters.stream().map(pendingCluster -> pendingCluster.name().value()).toList();
     }
 
     private static List<List<String>> splitIntoBatches(List<String> names) {

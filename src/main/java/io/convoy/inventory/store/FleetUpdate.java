@@ -53,12 +53,12 @@ record FleetUpdate(String fleet, List<PendingCluster> added, List<PendingCluster
         List<PendingCluster> added = new ArrayList<>();
         List<PendingCluster> changed = new ArrayList<>();
         for (Cluster cluster : fleet.clusters()) {
-            PendingCluster draft = PendingCluster.of(cluster);
+            PendingCluster pendingCluster = PendingCluster.of(cluster);
             StoredDigest existing = unmatched.remove(cluster.name());
             if (existing == null) {
-                added.add(draft);
-            } else if (!existing.digest().equals(draft.digest().value())) {
-                changed.add(draft);
+                added.add(pendingCluster);
+            } else if (!existing.digest().equals(pendingCluster.digest().value())) {
+                changed.add(pendingCluster);
             }
         }
         List<ClusterName> missing = unmatched.values().stream()

@@ -157,7 +157,7 @@ public class InventoryImporter {
 
     private ImportResult buildResult(FleetUpdate update, SourceReport report, RemovalPolicy removal, boolean dryRun) {
         Map<ClusterName, String> summaries = fleetStore.summarizeClusters(update.missing());
-        update.added().forEach(draft -> summaries.put(draft.name(), ClusterSummaryText.summarize(draft.cluster())));
+        update.added().forEach(pendingCluster -> summaries.put(pendingCluster.name(), ClusterSummaryText.summarize(pendingCluster.cluster())));
         ImportResult result = new ImportResult(
                 update.fleet(),
                 update.added().stream().map(PendingCluster::name).toList(),

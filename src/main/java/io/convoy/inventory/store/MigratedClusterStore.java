@@ -114,9 +114,9 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
     void forgetMigrationsOfRetargeted(FleetUpdate update) {
         Set<ClusterName> migratedNames = findMigrations("").keySet();
         update.changed().stream()
-                .filter(draft ->
-                        migratedNames.contains(draft.name()) && draft.cluster().target().isPresent())
-                .map(draft -> findById(draft.name().value()))
+                .filter(pendingCluster ->
+                        migratedNames.contains(pendingCluster.name()) && pendingCluster.cluster().target().isPresent())
+                .map(pendingCluster -> findById(pendingCluster.name().value()))
                 .forEach(row -> {
                     row.movedFrom = null;
                     row.movedBy = null;

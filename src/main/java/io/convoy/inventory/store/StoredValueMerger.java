@@ -26,13 +26,13 @@ import java.util.TreeMap;
 final class StoredValueMerger {
 
     private final Cluster stored;
-    private final SourceKind origin;
+    private final SourceKind sourceKind;
     private final Set<String> providedColumns;
     private final boolean hasExplicitEnvironment;
 
-    private StoredValueMerger(Cluster stored, SourceKind origin, Set<String> providedColumns, boolean hasExplicitEnvironment) {
+    private StoredValueMerger(Cluster stored, SourceKind sourceKind, Set<String> providedColumns, boolean hasExplicitEnvironment) {
         this.stored = stored;
-        this.origin = origin;
+        this.sourceKind = sourceKind;
         this.providedColumns = providedColumns;
         this.hasExplicitEnvironment = hasExplicitEnvironment;
     }
@@ -45,11 +45,11 @@ final class StoredValueMerger {
      *     it or using the default
      * @throws IllegalArgumentException if the stored target does not fit the imported datacenters
      */
-    static Cluster merge(Cluster imported, Cluster stored, SourceKind origin, Set<String> providedColumns, boolean hasExplicitEnvironment) {
-        if (origin == SourceKind.INVENTORY || imported.kind() != stored.kind()) {
+    static Cluster merge(Cluster imported, Cluster stored, SourceKind sourceKind, Set<String> providedColumns, boolean hasExplicitEnvironment) {
+        if (sourceKind == SourceKind.INVENTORY || imported.kind() != stored.kind()) {
             return imported;
         }
-        StoredValueMerger merger = new StoredValueMerger(stored, origin, providedColumns, hasExplicitEnvironment);
+        StoredValueMerger merger = new StoredValueMerger(stored, sourceKind, providedColumns, hasExplicitEnvironment);
         return merger.mergeCluster(imported, merger.mergeProfile(imported.profile()));
     }
 
@@ -81,7 +81,7 @@ final class StoredValueMerger {
      * report a value for one cluster and omit it for the next.
      */
     private boolean isProvidedByTable(String column) {
-        return origin == SourceKind.TABLE && providedColumns.contains(column);
+        return sourceKind == SourceKind.TABLE && providedColumns.contains(column);
     }
 
     /**
@@ -101,7 +101,7 @@ final class StoredValueMerger {
                                 ? Optional.empty()
                                 : stored.owner().contact()));
         // Tools report "production" when no other environment was chosen.
-        boolean isEnvironmentDefaulted = origin == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
+        boolean isEnvironmentDefaulted = sourceKind == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
         return new Ownership(
                 hasExplicitEnvironment && !isEnvironmentDefaulted ? imported.environment() : stored.environment(),
                 isTierDefaulted ? stored.tier() : imported.tier(),

@@ -55,12 +55,12 @@ record CellCleaner(ProblemCollector problems) {
     }
 
     /** Returns the cell's value; an empty string for a placeholder or a formula error. */
-    String readValue(SourceLocation place, String text) {
+    String readValue(SourceLocation location, String text) {
         if (text.length() > MAX_LENGTH) {
             return text;
         }
         if (FORMULA_ERROR.matcher(text).matches()) {
-            problems.notes().addIgnored(place, "the formula of this cell has failed (" + text + "): it counts as empty");
+            problems.notes().addIgnored(location, "the formula of this cell has failed (" + text + "): it counts as empty");
             return "";
         }
         return EMPTY_PLACEHOLDERS.contains(text.toLowerCase(Locale.ROOT)) ? "" : text;
@@ -70,13 +70,13 @@ record CellCleaner(ProblemCollector problems) {
      * Returns the value of a cell in a recognised column. A version that the spreadsheet has turned into a date is
      * reported as a problem.
      */
-    String readValue(Column column, SourceLocation place, String text) {
-        String value = readValue(place, text);
+    String readValue(Column column, SourceLocation location, String text) {
+        String value = readValue(location, text);
         if (column == Column.VERSION
                 && value.length() <= MAX_LENGTH
                 && DATE.matcher(value).matches()) {
             problems.add(
-                    place,
+                    location,
                     Quoted.of(value)
                             + " is a date: the spreadsheet has converted the version; format the column as text, and"
                             + " write the version again");

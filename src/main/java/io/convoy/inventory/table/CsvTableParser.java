@@ -42,8 +42,8 @@ final class CsvTableParser {
     static Table read(String rawText, ProblemCollector problems) {
         String text = unwrapQuotedRows(rawText);
         char separator = detectSeparator(text);
-        UnclosedQuoteFinder.findUnclosedQuote(text, separator, problems).ifPresent(place -> {
-            throw problems.addAndReject(place, "This cell begins with a double quote that is never closed: close it");
+        UnclosedQuoteFinder.findUnclosedQuote(text, separator, problems).ifPresent(location -> {
+            throw problems.addAndReject(location, "This cell begins with a double quote that is never closed: close it");
         });
         List<TableLine> lines = new ArrayList<>();
         try (CsvReader<CsvRecord> reader = CsvReader.builder()

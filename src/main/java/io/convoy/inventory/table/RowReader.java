@@ -37,7 +37,7 @@ final class RowReader {
     }
 
     void readRow(TableRow row) {
-        FactRow facts = FactRow.fromTable(row.place());
+        FactRow facts = FactRow.fromTable(row.location());
         header.columns().forEach((column, index) -> {
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             String value = cellCleaner.readValue(column, cell, row.cells().get(index));
@@ -45,9 +45,9 @@ final class RowReader {
         });
         String kind = facts.getText(Column.KIND);
         if (TotalRowDetector.isTotalRow(facts, row)) {
-            notes.addIgnored(row.place(), "this row is a total");
+            notes.addIgnored(row.location(), "this row is a total");
         } else if (ClusterKindDetector.isOtherSoftware(kind)) {
-            notes.addIgnored(row.place(), Quoted.of(kind) + " is neither Cassandra nor Kafka");
+            notes.addIgnored(row.location(), Quoted.of(kind) + " is neither Cassandra nor Kafka");
         } else {
             addRow(facts, row);
         }
@@ -55,13 +55,13 @@ final class RowReader {
 
     private void addRow(FactRow facts, TableRow row) {
         if (continuesPreviousRow(facts)) {
-            previousRow.ifPresent(previous -> inheritFromPreviousRow(previous, facts, row.place()));
+            previousRow.ifPresent(previous -> inheritFromPreviousRow(previous, facts, row.location()));
         }
         checkFormulas(row);
         if (!row.environment().isEmpty() && !header.columns().containsKey(Column.ENVIRONMENT)) {
             collector.guessValue(facts, Column.ENVIRONMENT, row.environment(), "inferred from the heading or the sheet's name");
         }
-        fillDatacenterAndRack(facts, row.place());
+        fillDatacenterAndRack(facts, row.location());
         header.labels().forEach((label, index) -> {
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             facts.withLabel(
@@ -98,22 +98,22 @@ final class RowReader {
                         .allMatch(column -> facts.getText(column).isEmpty());
     }
 
-    private void inheritFromPreviousRow(FactRow previous, FactRow facts, SourceLocation place) {
+    private void inheritFromPreviousRow(FactRow previous, FactRow facts, SourceLocation location) {
         String cluster = previous.getText(Column.CLUSTER);
         facts.with(Column.CLUSTER, cluster).with(Column.DATACENTER, previous.getText(Column.DATACENTER));
-        notes.addGuess(place, "this row names no cluster: it continues " + Quoted.of(cluster));
+        notes.addGuess(location, "this row names no cluster: it continues " + Quoted.of(cluster));
     }
 
     /** Supplies defaults for tables that have no datacenter column or no rack column. */
-    private void fillDatacenterAndRack(FactRow facts, SourceLocation place) {
+    private void fillDatacenterAndRack(FactRow facts, SourceLocation location) {
         if (!header.columns().containsKey(Column.DATACENTER)) {
             facts.with(Column.DATACENTER, facts.getText(Column.REGION));
-            notes.addGuess(place, "no column 'datacenter': each is named after its region");
+            notes.addGuess(location, "no column 'datacenter': each is named after its region");
         }
         if (!header.columns().containsKey(Column.RACK)
                 && collector.mapping().findDefault(Column.RACK).isEmpty()) {
             facts.with(Column.RACK, "unknown");
-            notes.addQuestion(place, "No column 'rack' says in which racks, or zones, the nodes are");
+            notes.addQuestion(location, "No column 'rack' says in which racks, or zones, the nodes are");
         }
     }
 }

@@ -109,7 +109,7 @@ final class SheetParser implements XmlFile.ElementHandler {
         filledCount++;
         if (filledCount > MAX_CELLS || (long) width * rows.size() > MAX_CELLS) {
             throw problems.addAndReject(
-                    problems.rootLocation(line, 1), "The sheet has more cells than a list of clusters: save that alone");
+                    problems.rootLocation(line, 1), "The sheet has too many cells: save only the list of clusters");
         }
     }
 

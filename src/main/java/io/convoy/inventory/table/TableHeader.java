@@ -57,7 +57,7 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
                 .forEach(column -> reportMissing(column, problems));
         mapping.columns().keySet().stream()
                 .filter(mappedHeader -> line.cells().stream().noneMatch(mappedHeader::equalsIgnoreCase))
-                .forEach(mappedHeader -> reportUnmapped(mappedHeader, mapping, problems));
+                .forEach(mappedHeader -> reportMisspelledMapping(mappedHeader, mapping, problems));
         labels.keySet().forEach(label -> Column.findIntendedColumn(label, columns.keySet()).ifPresent(column -> {
             if (column != Column.ENVIRONMENT && column.hasSynonym(label)) {
                 noteLabel(label, column, problems);
@@ -79,7 +79,7 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
      * Reports a mapped header that the table lacks, but only if the table has a very similar one. Otherwise the entry
      * may be meant for another table.
      */
-    private void reportUnmapped(String mappedHeader, SourceMapping mapping, ProblemCollector problems) {
+    private void reportMisspelledMapping(String mappedHeader, SourceMapping mapping, ProblemCollector problems) {
         List<String> unmappedHeaders = line.cells().stream()
                 .filter(cell -> !cell.isEmpty() && mapping.findColumnTarget(cell).isEmpty())
                 .toList();

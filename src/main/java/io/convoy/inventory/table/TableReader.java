@@ -91,32 +91,32 @@ public final class TableReader {
 
     private List<TableRow> extractDataRows(TableLayout layout, Table sheet) {
         List<TableRow> rows = new ArrayList<>();
-        SourceLocation tablePlace = problems.rootLocation(1, 1);
+        SourceLocation tableLocation = problems.rootLocation(1, 1);
         int columnCount = layout.header().cells().size();
         String environment = layout.titles().stream()
                 .map(title -> findEnvironment(title.soleCellText()))
                 .reduce(findEnvironment(sheet.name()), (previous, title) -> title.isEmpty() ? previous : title);
         for (TableLine rawLine : layout.body()) {
-            SourceLocation place = tablePlace.child(rawLine.number(), 1, String.valueOf(rows.size()));
+            SourceLocation location = tableLocation.child(rawLine.number(), 1, String.valueOf(rows.size()));
             TableLine line = rawLine.fitToWidth(columnCount);
             if (line.isBlank()) {
                 continue;
             }
             if (line.cells().equals(layout.header().cells())) {
-                problems.notes().addIgnored(place, "this row repeats the header");
+                problems.notes().addIgnored(location, "this row repeats the header");
             } else if (line.isComment()) {
-                problems.notes().addIgnored(place, "this row is a comment");
+                problems.notes().addIgnored(location, "this row is a comment");
             } else if (!line.soleCellText().isEmpty()) {
                 String heading = findEnvironment(line.soleCellText());
                 environment = heading.isEmpty() ? environment : heading;
-                skipSingleCellRow(line.soleCellText(), heading, place);
+                skipSingleCellRow(line.soleCellText(), heading, location);
             } else if (line.cells().size() != columnCount) {
                 problems.add(
-                        place,
+                        location,
                         "This row has " + line.cells().size() + " cells and the header " + columnCount
                                 + ": put a cell that holds the separator in double quotes");
             } else {
-                rows.add(new TableRow(place, line.cells(), environment));
+                rows.add(new TableRow(location, line.cells(), environment));
             }
         }
         return rows;
@@ -132,12 +132,12 @@ public final class TableReader {
      * Skips a row with one filled cell if it looks like a note, a heading or a total. Any other single word may be an
      * incomplete cluster row and is reported.
      */
-    private void skipSingleCellRow(String cellText, String environment, SourceLocation place) {
+    private void skipSingleCellRow(String cellText, String environment, SourceLocation location) {
         if (cellText.contains(" ") || !environment.isEmpty() || TotalRowDetector.isTotalLabel(cellText)) {
-            problems.notes().addIgnored(place, "this row is a note");
+            problems.notes().addIgnored(location, "this row is a note");
         } else {
             problems.add(
-                    place,
+                    location,
                     "Only one cell of this row is filled, with " + Quoted.of(cellText)
                             + ": complete the row, or remove it");
         }

@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param environment the environment named by a heading above the row; empty if there is none
  */
-record TableRow(SourceLocation place, List<String> cells, String environment) {
+record TableRow(SourceLocation location, List<String> cells, String environment) {
 
     SourceLocation locateCell(int index, String header) {
-        return place.child(place.line(), index + 1, header);
+        return location.child(location.line(), index + 1, header);
     }
 }

@@ -89,8 +89,8 @@ final class AnsibleGroup {
     }
 
     /**
-     * Returns whether the hosts run Cassandra or Kafka, judging by the name of this group or an ancestor; empty if no
-     * name tells.
+     * Returns the kind of cluster, Cassandra or Kafka, that the name of this group or of an ancestor indicates; empty
+     * if none does.
      */
     Optional<String> resolveKind() {
         return resolveKind(0);

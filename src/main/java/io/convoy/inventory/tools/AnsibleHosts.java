@@ -34,7 +34,7 @@ final class AnsibleHosts {
     private final Map<String, AnsibleGroup> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
 
-    private record Host(SourceLocation place, Set<AnsibleGroup> groups, Map<Column, Scalar> variables) {}
+    private record Host(SourceLocation location, Set<AnsibleGroup> groups, Map<Column, Scalar> variables) {}
 
     AnsibleHosts(FactCollector collector) {
         this.collector = collector;
@@ -46,23 +46,23 @@ final class AnsibleHosts {
     }
 
     /** Adds the hosts that a pattern expands to, with their variables, to a group. */
-    void addHosts(String pattern, AnsibleGroup group, SourceLocation place, Map<String, Scalar> variables) {
+    void addHosts(String pattern, AnsibleGroup group, SourceLocation location, Map<String, Scalar> variables) {
         List<String> names = HostRange.expandPattern(pattern);
         if (names.size() > HostRange.MAX_HOSTS || hosts.size() > 10 * HostRange.MAX_HOSTS) {
-            throw tooManyHosts(place);
+            throw tooManyHosts(location);
         }
         Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
         variables.forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
         for (String name : names) {
             Host host =
-                    hosts.computeIfAbsent(name, key -> new Host(place, new HashSet<>(), new EnumMap<>(Column.class)));
+                    hosts.computeIfAbsent(name, key -> new Host(location, new HashSet<>(), new EnumMap<>(Column.class)));
             host.groups().add(group);
             recognisedVariables.forEach(host.variables()::putIfAbsent);
         }
     }
 
-    private Refusal tooManyHosts(SourceLocation place) {
-        return problems.addAndReject(place, "These are more hosts than one inventory has: correct the range");
+    private Refusal tooManyHosts(SourceLocation location) {
+        return problems.addAndReject(location, "These are more hosts than one inventory has: correct the range");
     }
 
     void addAllRows() {
@@ -79,11 +79,11 @@ final class AnsibleHosts {
             String groupName = groupsDeepestFirst.isEmpty() ? ALL_GROUP : groupsDeepestFirst.get(0).name();
             problems.notes()
                     .addIgnored(
-                            host.place(),
+                            host.location(),
                             "hosts of " + Quoted.of(groupName) + ": none of their groups is named after cassandra or kafka");
             return;
         }
-        FactRow row = FactRow.fromTool(host.place());
+        FactRow row = FactRow.fromTool(host.location());
         facts.forEach((column, value) -> row.with(column, value.place(), value.text()));
         clusterGroup.ifPresent(group -> row.with(Column.KIND, group.resolveKind().orElse("")));
         row.with(Column.HOST, name.replaceFirst(":\\d+$", ""));

@@ -47,10 +47,10 @@ final class AnsibleIniReader implements TextFormatReader {
                 AnsibleGroup currentGroup = group;
                 String[] variable = content.split("=", 2);
                 String value = variable[variable.length - 1].strip().replaceFirst("\\s#.*", "");
-                currentGroup.setVariable(variable[0].strip(), new Scalar(line.place(), unquote(value)));
+                currentGroup.setVariable(variable[0].strip(), new Scalar(line.location(), unquote(value)));
             } else {
                 String[] parts = content.split("\\s+", 2);
-                hosts.addHosts(parts[0], group, line.place(), parts.length > 1 ? parseVariables(parts[1], line) : Map.of());
+                hosts.addHosts(parts[0], group, line.location(), parts.length > 1 ? parseVariables(parts[1], line) : Map.of());
             }
         }
         hosts.addAllRows();
@@ -60,7 +60,7 @@ final class AnsibleIniReader implements TextFormatReader {
         Map<String, Scalar> variables = new LinkedHashMap<>();
         Matcher variable = VARIABLE.matcher(text);
         while (variable.find()) {
-            variables.put(variable.group(1), new Scalar(line.place(), unquote(variable.group(2))));
+            variables.put(variable.group(1), new Scalar(line.location(), unquote(variable.group(2))));
         }
         return variables;
     }

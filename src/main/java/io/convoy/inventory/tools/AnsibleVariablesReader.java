@@ -45,7 +45,7 @@ final class AnsibleVariablesReader implements DocumentFormatReader {
     public void read(DocumentNode document, FactCollector collector) {
         Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
         flattenVariables(document).forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
-        collector.storeVariables(document.place().fileName().replaceFirst("\\.(ya?ml|json)$", ""), recognisedVariables);
+        collector.storeVariables(document.location().fileName().replaceFirst("\\.(ya?ml|json)$", ""), recognisedVariables);
     }
 
     /**
@@ -56,11 +56,11 @@ final class AnsibleVariablesReader implements DocumentFormatReader {
         Map<String, Scalar> values = new LinkedHashMap<>();
         variables.entries().forEach((name, value) -> {
             if (!value.text().isEmpty()) {
-                values.put(name, new Scalar(value.place(), value.text()));
+                values.put(name, new Scalar(value.location(), value.text()));
             }
             value.entries().forEach((nestedName, nested) -> {
                 if (!nested.text().isEmpty() && (NESTED_VARIABLE_KEYS.contains(name) || nestedName.equals(RACK))) {
-                    values.putIfAbsent(nestedName, new Scalar(nested.place(), nested.text()));
+                    values.putIfAbsent(nestedName, new Scalar(nested.location(), nested.text()));
                 }
             });
         });

@@ -45,19 +45,19 @@ final class AnsibleYamlReader implements DocumentFormatReader {
                     .get("hosts")
                     .entries()
                     .forEach((host, variables) ->
-                            hosts.addHosts(host, group, variables.place(), AnsibleVariablesReader.flattenVariables(variables)));
+                            hosts.addHosts(host, group, variables.location(), AnsibleVariablesReader.flattenVariables(variables)));
             pending.content()
                     .get("hosts")
                     .texts()
                     .forEach(host ->
-                            hosts.addHosts(host, group, pending.content().place(), AnsibleVariablesReader.flattenVariables(hostVariables.get(host))));
+                            hosts.addHosts(host, group, pending.content().location(), AnsibleVariablesReader.flattenVariables(hostVariables.get(host))));
             pending.content().get("children").texts().forEach(child -> hosts.getOrCreateGroup(child)
                     .addParent(group));
             pending.content().get("children").entries().forEach((name, child) -> {
                 hosts.getOrCreateGroup(name).addParent(group);
                 // Visit each group only once, because an alias may refer to the same group from many places.
                 if (visited.add(
-                        name + " " + child.place().line() + ":" + child.place().column())) {
+                        name + " " + child.location().line() + ":" + child.location().column())) {
                     queue.add(new PendingGroup(name, child));
                 }
             });

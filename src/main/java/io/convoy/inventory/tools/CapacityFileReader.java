@@ -27,13 +27,13 @@ final class CapacityFileReader implements DocumentFormatReader {
         for (DocumentNode broker : document.get("brokerCapacities").elements()) {
             String id = broker.get("brokerId").text();
             if (id.equals(DEFAULT_BROKER_ID)) {
-                collector.problems().notes().addIgnored(broker.place(), "the capacity of brokers that are not named");
+                collector.problems().notes().addIgnored(broker.location(), "the capacity of brokers that are not named");
             } else {
-                collector.add(FactRow.fromTool(broker.place())
+                collector.add(FactRow.fromTool(broker.location())
                         .with(Column.KIND, "kafka")
                         .with(Column.HOST, "broker-" + id));
             }
         }
-        collector.problems().notes().addIgnored(document.place(), "capacities themselves: an inventory has machine types");
+        collector.problems().notes().addIgnored(document.location(), "the capacity values: the inventory records machine types instead");
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.foreign.RackSpread;
+import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
@@ -54,11 +54,11 @@ final class CassandraResourceReader implements DocumentFormatReader {
                 .filter(zone -> !zone.isEmpty())
                 .toList();
         // If no racks are defined, cass-operator creates one named "default".
-        new RackSpread(datacenter.get("size").intValue(), rackNames.isEmpty() ? List.of("default") : rackNames)
-                .addRows(collector, datacenter.place(), row -> {
+        new NodeDistribution(datacenter.get("size").intValue(), rackNames.isEmpty() ? List.of("default") : rackNames)
+                .addRows(collector, datacenter.location(), row -> {
                     row.with(Column.CLUSTER, cluster)
                             .with(Column.KIND, "cassandra")
-                            .with(Column.VERSION, version.place(), version.text())
+                            .with(Column.VERSION, version.location(), version.text())
                             .with(Column.DATACENTER, nameOverride.isEmpty() ? name : nameOverride);
                     zones.stream().findFirst().ifPresent(zone -> Regions.inferProviderAndRegion(zone, row));
                 });

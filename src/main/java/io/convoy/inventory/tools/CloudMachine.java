@@ -48,15 +48,15 @@ record CloudMachine(String provider, DocumentNode name, DocumentNode address, Do
                     .problems()
                     .notes()
                     .addIgnored(
-                            address.place(),
+                            address.location(),
                             "machine " + Quoted.of(machineName)
                                     + ": neither its name nor a tag mentions cassandra or kafka");
             return;
         }
-        FactRow row = FactRow.fromTool(address.place())
+        FactRow row = FactRow.fromTool(address.location())
                 .with(Column.KIND, kind.get())
                 .with(Column.HOST, hasUniqueName || address.text().isEmpty() ? machineName : "")
-                .with(Column.ADDRESS, address.place(), address.text())
+                .with(Column.ADDRESS, address.location(), address.text())
                 .with(Column.NODE_SIZE, type.text().replaceFirst(".*/", ""));
         tags.copyTo(row);
         String zoneName = zone.text().replaceFirst(".*/", "");
@@ -64,7 +64,7 @@ record CloudMachine(String provider, DocumentNode name, DocumentNode address, Do
         row.with(Column.PROVIDER, provider)
                 .with(Column.REGION, Regions.normalizeRegion(zoneName))
                 .with(Column.RACK, zoneName);
-        collector.guessValue(row, Column.CLUSTER, deriveClusterName(machineName, zoneName), "no tag names a cluster, but the name may");
+        collector.guessValue(row, Column.CLUSTER, deriveClusterName(machineName, zoneName), "inferred from the machine's name");
         EnvironmentNames.findInName(module)
                 .ifPresent(environment ->
                         collector.guessValue(row, Column.ENVIRONMENT, environment, "inferred from the Terraform module's name"));

@@ -48,7 +48,7 @@ final class ComposeFileReader implements DocumentFormatReader {
             if (kind.isEmpty()
                     || ClusterKindDetector.isAuxiliaryService(name)
                     || environment.getOrDefault("KAFKA_PROCESS_ROLES", "").equals("controller")) {
-                collector.problems().notes().addIgnored(service.place(), "service '" + name + "' is not a node");
+                collector.problems().notes().addIgnored(service.location(), "service '" + name + "' is not a node");
             } else {
                 FactRow row = toNodeRow(name, service, environment)
                         .with(Column.KIND, kind.get())
@@ -77,7 +77,7 @@ final class ComposeFileReader implements DocumentFormatReader {
     }
 
     private static FactRow toNodeRow(String name, DocumentNode service, Map<String, String> environment) {
-        FactRow row = FactRow.fromTool(service.place());
+        FactRow row = FactRow.fromTool(service.location());
         environment.forEach((key, value) -> {
             switch (key) {
                 case "CASSANDRA_CLUSTER_NAME" -> row.with(Column.CLUSTER, value);

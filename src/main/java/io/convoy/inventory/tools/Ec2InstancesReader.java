@@ -34,7 +34,7 @@ final class Ec2InstancesReader implements DocumentFormatReader {
         instances.forEach(instance -> {
             // AWS still lists an instance for an hour after its termination.
             if (TERMINATED_STATES.contains(instance.getPath("State", "Name").text())) {
-                collector.problems().notes().addIgnored(instance.place(), "an instance that was terminated");
+                collector.problems().notes().addIgnored(instance.location(), "an instance that was terminated");
             } else {
                 machines.add(toMachine(instance));
             }

@@ -74,7 +74,7 @@ public final class ExternalFormats {
             unrecognised.forEach(document -> collector
                     .problems()
                     .notes()
-                    .addIgnored(document.place(), "'" + document.get("kind", "name").text() + "' describes no cluster"));
+                    .addIgnored(document.location(), "'" + document.get("kind", "name").text() + "' describes no cluster"));
         }
         return formats;
     }

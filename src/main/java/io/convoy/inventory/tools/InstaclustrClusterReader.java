@@ -46,7 +46,7 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(document.place(), "cluster '" + name.text() + "' is neither of Cassandra nor of Kafka");
+                    .addIgnored(document.location(), "cluster '" + name.text() + "' is neither of Cassandra nor of Kafka");
             return;
         }
         DocumentNode statedVersion = cluster.get(kind.get() + "Version", kind.get() + "_version", "version", "bundleVersion");
@@ -54,9 +54,9 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
         String tier = cluster.get("slaTier", "sla_tier", "sla").text();
         String environment = EnvironmentNames.findBySynonym(tier).orElse("");
         Consumer<FactRow> fillClusterColumns = row -> {
-            row.with(Column.CLUSTER, name.place(), name.text());
+            row.with(Column.CLUSTER, name.location(), name.text());
             row.with(Column.KIND, kind.get());
-            row.with(Column.VERSION, version.place(), version.text());
+            row.with(Column.VERSION, version.location(), version.text());
             collector.guessValue(row, Column.ENVIRONMENT, environment, "inferred from the SLA tier");
         };
         List<DocumentNode> datacenters = listDatacenters(cluster);

@@ -2,7 +2,7 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.foreign.RackSpread;
+import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
@@ -41,7 +41,7 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
                 .filter(node -> node.has(ADDRESS_KEYS))
                 .toList();
         for (DocumentNode node : nodes) {
-            FactRow row = FactRow.fromTool(node.place())
+            FactRow row = FactRow.fromTool(node.location())
                     .with(Column.ADDRESS, node.get(ADDRESS_KEYS).text())
                     .with(Column.RACK, node.get("rack").text())
                     .with(Column.NODE_SIZE, node.get(NODE_SIZE_KEYS).text());
@@ -80,11 +80,11 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
                 ? racks * allocation.get("nodes_per_rack").intValue()
                 : spec.get("numberOfNodes", "number_of_nodes", "nodesNumber", "nodeCount")
                         .intValue();
-        SourceLocation place = spec.place();
-        RackSpread.overUnnamedRacks(nodes, racks).addRows(collector, place, fillCommonColumns);
+        SourceLocation location = spec.location();
+        NodeDistribution.overUnnamedRacks(nodes, racks).addRows(collector, location, fillCommonColumns);
         collector
                 .problems()
                 .notes()
-                .addGuess(place, "the nodes are spread over as many racks as there are copies of the data");
+                .addGuess(location, "the nodes are spread over as many racks as there are copies of the data");
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.foreign.RackSpread;
+import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.ResourceTags;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
@@ -43,7 +43,7 @@ final class MskClusterReader implements DocumentFormatReader {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(cluster.place(), "'" + cluster.get("ClusterName").text() + "' is being deleted");
+                    .addIgnored(cluster.location(), "'" + cluster.get("ClusterName").text() + "' is being deleted");
             return;
         }
         if (cluster.get("ClusterType").text().equals("SERVERLESS")) {
@@ -51,7 +51,7 @@ final class MskClusterReader implements DocumentFormatReader {
                     .problems()
                     .notes()
                     .addIgnored(
-                            cluster.place(),
+                            cluster.location(),
                             "'" + cluster.get("ClusterName").text() + "' is serverless: it has no brokers to move");
             return;
         }
@@ -92,15 +92,15 @@ final class MskClusterReader implements DocumentFormatReader {
             String[] arnParts = arn.text().split(":", 5);
             String region = arnParts.length > 3 ? arnParts[3] : "";
             List<String> racks = zones.texts();
-            new RackSpread(brokers, racks.isEmpty() ? List.of("unknown") : racks)
-                    .addRows(collector, name.place(), row -> {
+            new NodeDistribution(brokers, racks.isEmpty() ? List.of("unknown") : racks)
+                    .addRows(collector, name.location(), row -> {
                         row.with(Column.CLUSTER, name.text())
                                 .with(Column.KIND, "kafka")
-                                .with(Column.VERSION, version.place(), version.text())
+                                .with(Column.VERSION, version.location(), version.text())
                                 .with(Column.PROVIDER, "aws")
                                 .with(Column.REGION, region)
-                                .with(Column.NODE_SIZE, nodeSize.place(), nodeSize.text())
-                                .with(Column.ZOOKEEPER, zookeeper.place(), zookeeper.text())
+                                .with(Column.NODE_SIZE, nodeSize.location(), nodeSize.text())
+                                .with(Column.ZOOKEEPER, zookeeper.location(), zookeeper.text())
                                 .with(Column.METADATA, version.text().contains("kraft") ? "kraft" : "");
                         tags.copyTo(row);
                     });

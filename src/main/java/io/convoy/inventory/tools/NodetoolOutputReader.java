@@ -73,7 +73,7 @@ final class NodetoolOutputReader implements TextFormatReader {
             Matcher node = NODE.matcher(line.text());
             if (line.text().startsWith(INFO_MARKER)) {
                 collector.add(newRow(line));
-                collector.problems().notes().addIgnored(line.place(), "the output of 'nodetool info' for one node");
+                collector.problems().notes().addIgnored(line.location(), "the output of 'nodetool info' for one node");
             } else if (name.matches()) {
                 finishCluster();
                 cluster = name.group(1).strip();
@@ -108,7 +108,7 @@ final class NodetoolOutputReader implements TextFormatReader {
         }
 
         private FactRow newRow(TextLine line) {
-            return FactRow.fromTool(line.place())
+            return FactRow.fromTool(line.location())
                     .with(Column.KIND, "cassandra")
                     .with(Column.CLUSTER, cluster)
                     .with(Column.PROVIDER, provider);

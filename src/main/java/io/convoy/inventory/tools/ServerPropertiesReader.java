@@ -37,29 +37,29 @@ final class ServerPropertiesReader implements TextFormatReader {
     @Override
     public void read(String text, FactCollector collector) {
         Map<String, String> properties = new HashMap<>();
-        SourceLocation place = collector.problems().rootLocation(1, 1);
+        SourceLocation location = collector.problems().rootLocation(1, 1);
         for (TextLine line : TextLine.splitLines(text, collector.problems())) {
             Matcher property = PROPERTY.matcher(line.text());
             if (line.text().length() > MAX_LINE_LENGTH || line.text().startsWith("#") || !property.matches()) {
                 continue;
             }
             if (ID_KEYS.contains(property.group(1)) && properties.containsKey(property.group(1))) {
-                addBroker(properties, place, collector);
+                addBroker(properties, location, collector);
                 properties.clear();
-                place = line.place();
+                location = line.location();
             }
             properties.put(property.group(1), property.group(2));
         }
-        addBroker(properties, place, collector);
+        addBroker(properties, location, collector);
     }
 
-    private static void addBroker(Map<String, String> properties, SourceLocation place, FactCollector collector) {
+    private static void addBroker(Map<String, String> properties, SourceLocation location, FactCollector collector) {
         if (properties.getOrDefault("process.roles", "").equals("controller")) {
-            collector.problems().notes().addIgnored(place, "this server is a controller, not a broker");
+            collector.problems().notes().addIgnored(location, "this server is a controller, not a broker");
             return;
         }
         String id = properties.getOrDefault("node.id", properties.getOrDefault("broker.id", ""));
-        FactRow row = FactRow.fromTool(place)
+        FactRow row = FactRow.fromTool(location)
                 .with(Column.KIND, "kafka")
                 .with(Column.HOST, id.matches("\\d+") ? "broker-" + id : "")
                 .with(Column.RACK, properties.getOrDefault("broker.rack", ""))
@@ -69,9 +69,9 @@ final class ServerPropertiesReader implements TextFormatReader {
         Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
         Matcher version = VERSION.matcher(properties.getOrDefault("inter.broker.protocol.version", ""));
         collector.guessValue(
-                row, Column.VERSION, version.matches() ? version.group(1) : "", "it is inter.broker.protocol.version");
+                row, Column.VERSION, version.matches() ? version.group(1) : "", "inferred from inter.broker.protocol.version");
         String chroot = row.getText(Column.CHROOT);
-        collector.guessValue(row, Column.CLUSTER, chroot.substring(chroot.lastIndexOf('/') + 1), "it is its path in ZooKeeper");
+        collector.guessValue(row, Column.CLUSTER, chroot.substring(chroot.lastIndexOf('/') + 1), "inferred from the ZooKeeper chroot");
         collector.add(row);
     }
 

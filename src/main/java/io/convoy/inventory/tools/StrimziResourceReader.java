@@ -2,7 +2,7 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.foreign.RackSpread;
+import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
@@ -42,21 +42,21 @@ final class StrimziResourceReader implements DocumentFormatReader {
         String name = document.getPath("metadata", "name").text();
         DocumentNode version = kafka.has("version") ? kafka.get("version") : document.getPath("status", "kafkaVersion");
         boolean hasZooKeeper = document.get("spec").has("zookeeper") && !isMigratedToKraft(document);
-        FactRow row = FactRow.fromTool(document.place())
+        FactRow row = FactRow.fromTool(document.location())
                 .with(Column.CLUSTER, name)
                 .with(Column.KIND, "kafka")
-                .with(Column.VERSION, version.place(), version.text())
+                .with(Column.VERSION, version.location(), version.text())
                 .with(Column.CONTACT_POINTS, findBootstrapServers(document))
                 .with(Column.METADATA, hasZooKeeper ? "" : "kraft")
-                .withLabel(KafkaCluster.MANAGED_BY_LABEL, document.place(), "strimzi");
+                .withLabel(KafkaCluster.MANAGED_BY_LABEL, document.location(), "strimzi");
         listListeners(document).forEach(listener -> addListenerLabel(listener, row));
         collector.add(row);
         // With node pools, which KRaft always uses, spec.kafka.replicas is ignored but may still be present.
         boolean hasPools = !hasZooKeeper
                 || document.getPath("metadata", "annotations", NODE_POOLS_ANNOTATION).text().equals("enabled");
         if (!hasPools && kafka.get("replicas").intValue() > 0) {
-            new RackSpread(kafka.get("replicas").intValue(), List.of("unknown"))
-                    .addRows(collector, kafka.place(), brokerRow -> brokerRow.with(Column.CLUSTER, name));
+            new NodeDistribution(kafka.get("replicas").intValue(), List.of("unknown"))
+                    .addRows(collector, kafka.location(), brokerRow -> brokerRow.with(Column.CLUSTER, name));
         }
     }
 
@@ -84,7 +84,7 @@ final class StrimziResourceReader implements DocumentFormatReader {
         boolean usesSasl = !authenticationType.isEmpty() && !authenticationType.equals("tls");
         row.withLabel(
                 "listener-" + name,
-                listener.place(),
+                listener.location(),
                 (usesSasl ? "SASL_" : "") + (isEncrypted ? "SSL" : "PLAINTEXT"));
     }
 
@@ -108,11 +108,11 @@ final class StrimziResourceReader implements DocumentFormatReader {
         DocumentNode spec = document.get("spec");
         String name = document.getPath("metadata", "name").text();
         if (!spec.get("roles").texts().contains("broker")) {
-            collector.problems().notes().addIgnored(document.place(), "node pool '" + name + "' has no brokers");
+            collector.problems().notes().addIgnored(document.location(), "node pool '" + name + "' has no brokers");
             return;
         }
-        collector.problems().notes().addGuess(document.place(), "node pool '" + name + "' is taken for a rack");
-        new RackSpread(spec.get("replicas").intValue(), List.of(name)).addRows(collector, spec.place(), row -> row.with(
+        collector.problems().notes().addGuess(document.location(), "node pool '" + name + "' is treated as a rack");
+        new NodeDistribution(spec.get("replicas").intValue(), List.of(name)).addRows(collector, spec.location(), row -> row.with(
                         Column.KIND, "kafka")
                 .with(Column.CLUSTER, document.getPath("metadata", "labels", CLUSTER_LABEL).text()));
     }

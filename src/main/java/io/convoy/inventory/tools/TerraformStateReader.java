@@ -48,7 +48,7 @@ final class TerraformStateReader implements DocumentFormatReader {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(document.place(), "resources of other types: " + String.join(", ", skippedTypes));
+                    .addIgnored(document.location(), "resources of other types: " + String.join(", ", skippedTypes));
         }
     }
 

@@ -16,12 +16,14 @@ import java.util.stream.Collectors;
 /**
  * Compares the topics that Convoy's login can list with two other sources: the brokers' log directories and the ACLs.
  *
- * <p>Kafka leaves a topic out of every listing, without an error, if the login may not describe it. Its log directories are still
- * reported. A directory of a deleted topic is told apart by describing the topic by name, which fails with a different error.
+ * <p>Kafka leaves a topic out of every listing, without an error, if the login may not describe it. Its log directories
+ * are still reported. Describing the topic by name distinguishes it from a deleted topic, which fails with a different
+ * error.
  *
  * @param brokers the log directories of the brokers that were asked
  * @param hidden topics that were found in a log directory and that the login may not describe
- * @param deniedPatterns names under which a topic would be hidden, whether or not one exists; a prefix ends with {@code *}
+ * @param deniedPatterns names under which a topic would be hidden, whether or not one exists; a prefix ends with {@code
+ *     *}
  */
 public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<String> deniedPatterns) {
 

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
 
     /** The settings for which plans of earlier releases chose their own values without recording them in this step. */
-    private static final Set<String> ORDERED_BY_EARLIER_RELEASES = Set.of(
+    private static final Set<String> KEYS_SET_BY_EARLIER_RELEASES = Set.of(
             "auto.create.topics.enable",
             "default.replication.factor",
             "min.insync.replicas",
@@ -56,10 +56,10 @@ public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
         NewBrokerCheck check = new NewBrokerCheck(
                 step.datacenter(), step.brokers(), step.settings().orElse(Map.of()));
         return check.awaitRegistration(liveBrokers)
-                .orElseGet(() -> compareSettings(step, context.cluster(), destination.readBrokerFiles(check.brokerIds())));
+                .orElseGet(() -> compareSettings(step, context.cluster(), destination.readBrokerConfigs(check.brokerIds())));
     }
 
-    private Outcome compareSettings(FoundCluster step, Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerFiles) {
+    private Outcome compareSettings(FoundCluster step, Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
         TopicAndGroupAdmin source =
                 connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name());
         List<BrokerId> referenceBroker = source.readLiveBrokers().ids().stream()
@@ -67,15 +67,15 @@ public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
                 .limit(1)
                 .map(BrokerId::new)
                 .toList();
-        Map<String, String> plannedSettings = step.settings().orElseGet(() -> plannedByEarlierRelease(cluster, newBrokerFiles));
+        Map<String, String> plannedSettings = step.settings().orElseGet(() -> plannedByEarlierRelease(cluster, newBrokerConfigs));
         return new NewBrokerCheck(step.datacenter(), step.brokers(), plannedSettings)
-                .compareSettings(cluster, step.clusterId(), source.readBrokerFiles(referenceBroker), newBrokerFiles);
+                .compareSettings(cluster, step.clusterId(), source.readBrokerConfigs(referenceBroker), newBrokerConfigs);
     }
 
-    private static Map<String, String> plannedByEarlierRelease(Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerFiles) {
+    private static Map<String, String> plannedByEarlierRelease(Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
         Map<String, String> plannedSettings =
-                new TreeMap<>(BrokerConfiguration.ofFirstBroker(newBrokerFiles).runtime().effective());
-        plannedSettings.keySet().retainAll(ORDERED_BY_EARLIER_RELEASES);
+                new TreeMap<>(BrokerConfiguration.ofFirstBroker(newBrokerConfigs).runtime().effective());
+        plannedSettings.keySet().retainAll(KEYS_SET_BY_EARLIER_RELEASES);
         plannedSettings.putAll(Provisioning.of(cluster).serverSettings());
         return plannedSettings;
     }

@@ -40,16 +40,16 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     public Outcome advance(CheckPartitions step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
         KafkaView view = liveCluster.readState();
-        List<MigrationBlocker> objections = new ArrayList<>(SharedClusterPlanBuilder.findBlockers(
+        List<MigrationBlocker> blockers = new ArrayList<>(SharedClusterPlanBuilder.findBlockers(
                 SharedClusterMigration.fromSnapshot(MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
                         .withDetails(liveCluster, context.now())));
         liveCluster.withAdmin(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .forEach(finding -> objections.add(new MigrationBlocker(finding.message(), finding.remedy())));
-        return objections.isEmpty()
+                .forEach(finding -> blockers.add(new MigrationBlocker(finding.message(), finding.remedy())));
+        return blockers.isEmpty()
                 ? Outcome.done(view.partitions().size() + " partitions have a leader and enough in-sync replicas, and"
                         + " none is being reassigned, on "
                         + Plurals.format(view.brokers().size(), "broker"))
-                : new Outcome.Blocked(MigrationBlocker.describeAll(objections), BLOCKED_POLL_DELAY);
+                : new Outcome.Blocked(MigrationBlocker.describeAll(blockers), BLOCKED_POLL_DELAY);
     }
 }

@@ -43,8 +43,8 @@ public class JoinBrokersHandler implements StatelessHandler<JoinBrokers> {
                 .orElseGet(() -> check.compareSettings(
                         context.cluster(),
                         liveBrokers.clusterId(),
-                        liveCluster.readBrokerFiles(firstOldBroker(liveBrokers, check.brokerIds(), context.cluster())),
-                        liveCluster.readBrokerFiles(check.brokerIds())));
+                        liveCluster.readBrokerConfigs(firstOldBroker(liveBrokers, check.brokerIds(), context.cluster())),
+                        liveCluster.readBrokerConfigs(check.brokerIds())));
     }
 
     private static List<BrokerId> firstOldBroker(LiveBrokers liveBrokers, List<BrokerId> newBrokers, Cluster cluster) {

@@ -39,18 +39,18 @@ final class KafkaStatusProbe implements StatusProbe {
 
     @Override
     public List<ObservedNode> observeNodes(Cluster cluster) {
-        boolean isOneCluster = cluster.target()
+        boolean isSharedCluster = cluster.target()
                 .map(MigrationTarget::strategy)
                 .map(SharedClusterPlanBuilder.STRATEGY::equals)
                 .orElse(true);
-        if (isOneCluster) {
+        if (isSharedCluster) {
             BrokerDiagnosis diagnosis = new BrokerDiagnosis(connections.getCluster(cluster).readState());
             return diagnoseNodes(cluster, diagnosis, diagnosis);
         }
-        MigrationNodes movingNodes = MigrationNodes.of(cluster);
+        MigrationNodes migrationNodes = MigrationNodes.of(cluster);
         List<String> failures = new ArrayList<>();
-        Optional<BrokerDiagnosis> source = tryDiagnose(cluster, movingNodes.source(), failures);
-        Optional<BrokerDiagnosis> destination = tryDiagnose(cluster, movingNodes.destination(), failures);
+        Optional<BrokerDiagnosis> source = tryDiagnose(cluster, migrationNodes.source(), failures);
+        Optional<BrokerDiagnosis> destination = tryDiagnose(cluster, migrationNodes.destination(), failures);
         BrokerDiagnosis fallback = source.or(() -> destination)
                 .orElseThrow(() -> new UnreachableKafkaException(
                         "No broker of " + cluster.name() + " answers: " + String.join("; ", failures)));

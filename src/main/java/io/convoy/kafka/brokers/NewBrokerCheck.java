@@ -45,9 +45,9 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
     }
 
     /** Compares the new brokers with the old broker that has the lowest id, as the plan did. */
-    Outcome compareSettings(Cluster cluster, String clusterId, Map<BrokerId, BrokerConfiguration> oldBrokerFiles, Map<BrokerId, BrokerConfiguration> newBrokerFiles) {
-        BrokerConfiguration source = BrokerConfiguration.ofFirstBroker(oldBrokerFiles);
-        if (oldBrokerFiles.isEmpty()) {
+    Outcome compareSettings(Cluster cluster, String clusterId, Map<BrokerId, BrokerConfiguration> oldBrokerConfigs, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
+        BrokerConfiguration source = BrokerConfiguration.ofFirstBroker(oldBrokerConfigs);
+        if (oldBrokerConfigs.isEmpty()) {
             return new Outcome.Blocked(
                     "No old broker is up, so the settings of " + datacenter
                             + " cannot be compared. Start an old broker",
@@ -56,7 +56,7 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
         BrokerComparison comparison = new BrokerComparison(source, plannedSettings);
         SettingsComparison result = comparison.result();
         for (PlannedBroker broker : brokers) {
-            comparison.compareBroker(broker, newBrokerFiles.getOrDefault(new BrokerId(broker.id()), BrokerConfiguration.UNKNOWN));
+            comparison.compareBroker(broker, newBrokerConfigs.getOrDefault(new BrokerId(broker.id()), BrokerConfiguration.UNKNOWN));
             if (source.runtime().effective().isEmpty()) {
                 result.recordNotChecked(
                         broker.node(), "settings that the plan does not name, because the source reports none");

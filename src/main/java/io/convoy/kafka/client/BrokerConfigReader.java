@@ -32,20 +32,20 @@ final class BrokerConfigReader {
         this.awaiter = awaiter;
     }
 
-    Map<BrokerId, BrokerConfiguration> readBrokerFiles(Collection<BrokerId> brokers) {
+    Map<BrokerId, BrokerConfiguration> readBrokerConfigs(Collection<BrokerId> brokers) {
         List<ConfigResource> resources = brokers.stream()
                 .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.toString()))
                 .toList();
         DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
-        Map<BrokerId, BrokerConfiguration> files = new TreeMap<>();
+        Map<BrokerId, BrokerConfiguration> configurations = new TreeMap<>();
         awaiter.await(
                         admin.describeConfigs(resources, options).all(),
                         "describing the configuration of brokers " + brokers)
-                .forEach((broker, config) -> files.put(new BrokerId(Integer.parseInt(broker.name())), toBrokerFile(config)));
-        return files;
+                .forEach((broker, config) -> configurations.put(new BrokerId(Integer.parseInt(broker.name())), toBrokerConfiguration(config)));
+        return configurations;
     }
 
-    private static BrokerConfiguration toBrokerFile(Config config) {
+    private static BrokerConfiguration toBrokerConfiguration(Config config) {
         Map<String, String> settings = new HashMap<>();
         Map<String, String> effective = new HashMap<>();
         Map<String, String> clusterWide = new HashMap<>();

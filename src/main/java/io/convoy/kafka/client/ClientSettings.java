@@ -49,15 +49,15 @@ public final class ClientSettings {
             settings.put(SaslConfigs.SASL_MECHANISM, mechanism.toString());
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, buildJaasConfig(connection, mechanism));
         });
-        KeyStoreChecker stores = new KeyStoreChecker(connection, (key, reference) -> readSecret(connection, key, reference));
+        KeyStoreChecker storeChecker = new KeyStoreChecker(connection, (key, reference) -> readSecret(connection, key, reference));
         security.trustStore().ifPresent(store -> {
-            KeyStoreChecker.CheckedStore trustStore = stores.checkStore("trustStore", store);
+            KeyStoreChecker.CheckedStore trustStore = storeChecker.checkStore("trustStore", store);
             settings.put(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, store.path());
             settings.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, trustStore.type());
             trustStore.password().ifPresent(password -> settings.put(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, password));
         });
         security.keyStore().ifPresent(store -> {
-            KeyStoreChecker.CheckedStore keyStore = stores.checkStore("keyStore", store);
+            KeyStoreChecker.CheckedStore keyStore = storeChecker.checkStore("keyStore", store);
             settings.put(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG, store.path());
             settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, keyStore.type());
             keyStore.password().ifPresent(password -> settings.putAll(keyPasswords(keyStore, password)));
@@ -99,7 +99,7 @@ public final class ClientSettings {
 
     private static KafkaAccessException missingCredentials(KafkaConnection connection) {
         return new KafkaAccessException(
-                connection.place() + ".securityProtocol needs a login, but " + connection.place() + ".credentials is not set");
+                connection.section() + ".securityProtocol needs a login, but " + connection.section() + ".credentials is not set");
     }
 
     /** Formats a login as the value of Kafka's {@code sasl.jaas.config}. */

@@ -97,7 +97,7 @@ public final class ClusterStateReader {
         List<LiveBroker> brokers = awaiter.await(cluster.nodes(), "describing the cluster").stream()
                 .map(ClusterStateReader::toLiveBroker)
                 .toList();
-        return new LiveBrokers(awaiter.await(cluster.clusterId(), "naming the cluster"), brokers);
+        return new LiveBrokers(awaiter.await(cluster.clusterId(), "reading the cluster id"), brokers);
     }
 
     Set<Integer> readRegisteredBrokerIds() {

@@ -40,11 +40,11 @@ public final class GroupReader {
     }
 
     /** Lists the share and streams groups; empty before Kafka 4, which has none. */
-    static List<NonConsumerGroup> listOtherGroups(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+    static List<NonConsumerGroup> listNonConsumerGroups(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         ListGroupsOptions options = new ListGroupsOptions().withTypes(Set.of(GroupType.SHARE, GroupType.STREAMS));
         try {
             return awaiter.await(admin.listGroups(options).all(), "listing share and streams groups").stream()
-                    .map(GroupReader::toOtherGroup)
+                    .map(GroupReader::toNonConsumerGroup)
                     .sorted(Comparator.comparing(NonConsumerGroup::name))
                     .toList();
         } catch (UnreachableKafkaException e) {
@@ -55,7 +55,7 @@ public final class GroupReader {
         }
     }
 
-    private static NonConsumerGroup toOtherGroup(GroupListing group) {
+    private static NonConsumerGroup toNonConsumerGroup(GroupListing group) {
         boolean isShareGroup = group.type().equals(Optional.of(GroupType.SHARE));
         boolean isEmpty = group.groupState().filter(INACTIVE_STATES::contains).isPresent();
         return new NonConsumerGroup(group.groupId(), isShareGroup ? GroupKind.SHARE : GroupKind.STREAMS, !isEmpty);

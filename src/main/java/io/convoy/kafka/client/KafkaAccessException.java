@@ -14,7 +14,7 @@ public final class KafkaAccessException extends UnreachableKafkaException implem
     }
 
     @Override
-    public Optional<String> forAPerson() {
+    public Optional<String> findOperatorMessage() {
         return Optional.of(String.valueOf(getMessage()));
     }
 }

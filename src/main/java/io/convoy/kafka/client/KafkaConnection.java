@@ -1,5 +1,6 @@
 package io.convoy.kafka.client;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
@@ -15,11 +16,11 @@ import java.util.stream.Stream;
  * The settings for connecting to a Kafka cluster, taken from the inventory. It holds references to secrets, never their
  * values.
  *
- * @param place the inventory section that the settings come from: {@code access} or {@code target.access}
+ * @param section the inventory section that the settings come from: {@code access} or {@code target.access}
  * @param bootstrap the bootstrap servers, as {@code host:port,…}
  */
-public record KafkaConnection(
-        String place, String bootstrap, Optional<SecretReference> credentials, KafkaSecurity security) {
+public record KafkaConnection(@JsonProperty("place") 
+        String section, String bootstrap, Optional<SecretReference> credentials, KafkaSecurity security) {
 
     private static final String ACCESS = "access";
     private static final String TARGET_ACCESS = "target.access";
@@ -94,7 +95,7 @@ public record KafkaConnection(
 
     /** Names a key of the inventory section and its secret reference, for use in a message. */
     String describeSetting(String key, Optional<SecretReference> reference) {
-        return reference.map(secret -> place + "." + key + " (" + secret + ")").orElse("no " + place + "." + key);
+        return reference.map(secret -> section + "." + key + " (" + secret + ")").orElse("no " + section + "." + key);
     }
 
     /** Describes the bootstrap servers and the security protocol, for use in a message. */

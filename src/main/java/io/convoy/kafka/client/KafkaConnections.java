@@ -87,7 +87,7 @@ public final class KafkaConnections {
 
     /** Connects to a cluster that is not in the inventory, runs the action, and closes the connection. */
     public <T> T withTemporaryConnection(KafkaConnection connection, Function<LiveCluster, T> action) {
-        CachedClient client = openClient(connection.place(), connection);
+        CachedClient client = openClient(connection.section(), connection);
         try {
             return action.apply(client.cluster());
         } finally {
@@ -142,7 +142,7 @@ public final class KafkaConnections {
             return factory.get();
         } catch (KafkaException e) {
             // The cause is dropped, because its message might quote a secret from the client's configuration.
-            throw new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '" + connection.place()
+            throw new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '" + connection.section()
                     + "' for " + connection.describeEndpoint());
         }
     }

@@ -154,13 +154,12 @@ public final class LiveCluster {
         await(admin.removeRaftVoter(voter.id(), voter.directoryId()).all(), "removing voter " + voter.id());
     }
 
-    /** Reads the configuration of each of these brokers. */
-    public Map<BrokerId, BrokerConfiguration> readBrokerFiles(Collection<BrokerId> brokers) {
-        return new BrokerConfigReader(admin, this::await).readBrokerFiles(brokers);
+    public Map<BrokerId, BrokerConfiguration> readBrokerConfigs(Collection<BrokerId> brokers) {
+        return new BrokerConfigReader(admin, this::await).readBrokerConfigs(brokers);
     }
 
-    public BrokerConfiguration readBrokerFile(BrokerId broker) {
-        return BrokerConfiguration.ofFirstBroker(readBrokerFiles(List.of(broker)));
+    public BrokerConfiguration readBrokerConfig(BrokerId broker) {
+        return BrokerConfiguration.ofFirstBroker(readBrokerConfigs(List.of(broker)));
     }
 
     /** Unregisters a broker that has stopped permanently. With ZooKeeper this has already happened automatically. */

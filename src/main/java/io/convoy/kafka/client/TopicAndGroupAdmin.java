@@ -75,9 +75,8 @@ public final class TopicAndGroupAdmin implements LogReader {
         return new ClusterStateReader(admin, awaiter).readQuorum();
     }
 
-    /** Reads the configuration of each of these brokers. */
-    public Map<BrokerId, BrokerConfiguration> readBrokerFiles(Collection<BrokerId> brokers) {
-        return new BrokerConfigReader(admin, awaiter).readBrokerFiles(brokers);
+    public Map<BrokerId, BrokerConfiguration> readBrokerConfigs(Collection<BrokerId> brokers) {
+        return new BrokerConfigReader(admin, awaiter).readBrokerConfigs(brokers);
     }
 
     /** Lists all topics except internal ones, sorted by name. */
@@ -185,8 +184,8 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     /** Lists the share groups and streams groups, whose read positions Convoy cannot determine. */
-    public List<NonConsumerGroup> listOtherGroups() {
-        return GroupReader.listOtherGroups(admin, awaiter);
+    public List<NonConsumerGroup> listNonConsumerGroups() {
+        return GroupReader.listNonConsumerGroups(admin, awaiter);
     }
 
     private Map<String, Map<TopicPartition, OffsetAndMetadata>> readCommittedOffsets(Collection<String> groups) {

@@ -18,14 +18,14 @@ public class UnreachableKafkaException extends RuntimeException {
      * is one, or else the exception's message.
      */
     public Optional<String> describeFailure() {
-        return forAPerson().or(() -> Optional.ofNullable(getMessage()));
+        return findOperatorMessage().or(() -> Optional.ofNullable(getMessage()));
     }
 
     /**
      * Returns what an operator must fix before a retry can succeed; empty if the failure may be transient. The text is
      * the same for each occurrence.
      */
-    public Optional<String> forAPerson() {
+    public Optional<String> findOperatorMessage() {
         return Optional.empty();
     }
 }

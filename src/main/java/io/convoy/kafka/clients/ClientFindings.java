@@ -51,8 +51,8 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
 
     List<Finding> listFindings() {
         List<Finding> clients =
-                Stream.concat(listTransactional(), listConsumers()).toList();
-        List<Finding> findings = new ArrayList<>(listLibraries());
+                Stream.concat(listTransactionalProducerFindings(), listConsumerFindings()).toList();
+        List<Finding> findings = new ArrayList<>(listLibraryFindings());
         clients.stream().limit(MAX_LISTED_CLIENTS).forEach(findings::add);
         findings.add(new Finding(
                 Severity.NOTE,
@@ -68,7 +68,7 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
         return findings;
     }
 
-    private List<Finding> listLibraries() {
+    private List<Finding> listLibraryFindings() {
         if (inventory.software().isEmpty()) {
             return List.of();
         }
@@ -91,7 +91,7 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                                 USE_ACKS_ALL));
     }
 
-    private Stream<Finding> listTransactional() {
+    private Stream<Finding> listTransactionalProducerFindings() {
         return inventory.transactionalIds().stream()
                 .sorted()
                 .map(id -> new Finding(
@@ -108,7 +108,7 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                                         + " cluster."));
     }
 
-    private Stream<Finding> listConsumers() {
+    private Stream<Finding> listConsumerFindings() {
         Map<String, Set<String>> groupsByClient = new TreeMap<>();
         inventory.members().forEach(member -> groupsByClient
                 .computeIfAbsent(member.name(), name -> new TreeSet<>())

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The names by which Convoy reports Kafka's clients. An operator waives a client as {@code client:NAME}. */
+/** Builds the names by which Convoy reports Kafka's clients. An operator waives a client as {@code client:NAME}. */
 public final class ClientNames {
 
     public static final String TYPE = "client";

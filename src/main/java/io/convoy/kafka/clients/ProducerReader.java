@@ -140,7 +140,7 @@ public final class ProducerReader {
     private static Optional<String> findPermanentReason(UnreachableKafkaException failure) {
         return failure.getCause() instanceof UnsupportedVersionException
                 ? Optional.of("brokers older than 2.8 do not list their producers")
-                : failure.forAPerson();
+                : failure.findOperatorMessage();
     }
 
     /**

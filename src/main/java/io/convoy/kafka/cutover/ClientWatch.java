@@ -188,9 +188,9 @@ record ClientWatch(
                         ClientNames.isUser(name) || tracked.member().name().equals(name))
                 .filter(tracked -> !tracked.absentAt().isAfter(sighting.last()))
                 .map(tracked -> tracked.member().describe());
-        Stream<String> writers = producers
+        Stream<String> startedProducers = producers
                 .findStartedBetween(sighting.first().minus(RATE_WINDOW), sighting.last())
                 .map(ProducerTrace::description);
-        return Stream.concat(consumers, writers).toList();
+        return Stream.concat(consumers, startedProducers).toList();
     }
 }

@@ -57,7 +57,7 @@ record BrokerFacts(
                 .map(BrokerId::new)
                 .findFirst()
                 .orElseThrow(() -> new UnreachableKafkaException("None of its brokers is up"));
-        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerFiles(List.of(firstBroker)));
+        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerConfigs(List.of(firstBroker)));
         return of(
                 configuration,
                 liveCluster.withAdmin(BrokerFacts::readNewestMetadataLevel),

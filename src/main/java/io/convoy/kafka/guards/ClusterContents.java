@@ -23,14 +23,14 @@ interface ClusterContents extends LogReader {
      * Reads which topics in these brokers' log directories are hidden from Convoy. See {@link
      * io.convoy.kafka.acls.AclReader#readVisibility(Collection, Set)}.
      */
-    TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspectTopics);
+    TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> previouslyHidden);
 
     /** Reads the offset range of every partition, except those of internal topics. */
     Map<PartitionId, LogSpan> readLogs();
 
     List<GroupState> readGroups();
 
-    /** Reads up to which offset MirrorMaker has copied each partition of that source to this cluster. */
+    /** Reads up to which offset MirrorMaker has copied each partition of the given source to this cluster. */
     Function<PartitionId, Optional<Long>> readCopiedOffsets(String source);
 
     /**

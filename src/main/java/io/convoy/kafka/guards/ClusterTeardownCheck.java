@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Repeats a guard's proof while all brokers of a cluster are deleted, which eventually makes the cluster unreadable.
+ * Repeats a deletion guard's safety check, called its proof, while all brokers of a cluster are deleted, which
+ * eventually makes the cluster unreadable.
  *
  * <ol>
  * <li>The first successful proof is stored together with the running nodes, one poll before the step may act.

@@ -43,8 +43,8 @@ record LiveClusterContents(TopicAndGroupAdmin admin) implements ClusterContents 
     }
 
     @Override
-    public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspectTopics) {
-        return admin.withAdmin(AclReader::new).readVisibility(brokers, suspectTopics);
+    public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> previouslyHidden) {
+        return admin.withAdmin(AclReader::new).readVisibility(brokers, previouslyHidden);
     }
 
     @Override
@@ -72,11 +72,11 @@ record LiveClusterContents(TopicAndGroupAdmin admin) implements ClusterContents 
         List<TopicPartition> topicPartitions = partitions.stream()
                 .map(id -> new TopicPartition(id.topic(), id.partition()))
                 .toList();
-        return admin.withAdmin((client, answers) -> {
+        return admin.withAdmin((client, awaiter) -> {
             Map<Long, String> transactionalIds = new HashMap<>();
-            answers.await(client.listTransactions().all(), "listing transactions")
+            awaiter.await(client.listTransactions().all(), "listing transactions")
                     .forEach(listing -> transactionalIds.put(listing.producerId(), listing.transactionalId()));
-            return answers.await(client.describeProducers(topicPartitions).all(), "describing producers").entrySet().stream()
+            return awaiter.await(client.describeProducers(topicPartitions).all(), "describing producers").entrySet().stream()
                     .filter(partition -> partition.getValue().activeProducers().stream()
                             .anyMatch(producer -> isOtherProducer(producer, transactionalIds, source)))
                     .map(partition -> partition.getKey().topic())

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The managed services and operators that can run a cluster's brokers. None of them lets outside brokers join the
- * cluster.
+ * The managed services and Kubernetes operators that can run a cluster's brokers. None of them lets outside brokers
+ * join the cluster.
  */
 public enum ManagedService {
     MSK("Amazon MSK", hostMatches(".*\\.kafka(-serverless)?\\..*\\.amazonaws\\.com(\\.cn)?")),

@@ -5,7 +5,7 @@ public record BrokerId(int value) implements Comparable<BrokerId> {
 
     public BrokerId {
         if (value < 0) {
-            throw new IllegalArgumentException("A broker's id is not negative: " + value);
+            throw new IllegalArgumentException("A broker id must not be negative: " + value);
         }
     }
 

@@ -29,7 +29,7 @@ public record Replicas(
         adding = Set.copyOf(adding);
         removing = Set.copyOf(removing);
         if (assigned.isEmpty() || new HashSet<>(assigned).size() != assigned.size()) {
-            throw new IllegalArgumentException("Replicas are at least one broker, each once: " + assigned);
+            throw new IllegalArgumentException("A replica list must be non-empty and have no duplicates: " + assigned);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The client traffic of each partition.
  *
- * @param writeRates the recent average of bytes written per second; partitions without a measurement are missing
+ * @param writeRates the recent average of bytes written per second; partitions without a measurement are omitted
  * @param groupCounts the number of consumer groups that currently read each partition
  */
 public record Traffic(Map<PartitionId, Long> writeRates, Map<PartitionId, Integer> groupCounts) {

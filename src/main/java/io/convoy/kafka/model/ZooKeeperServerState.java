@@ -30,7 +30,7 @@ public record ZooKeeperServerState(Endpoint endpoint, ServerMode mode, Optional<
         return new ZooKeeperServerState(endpoint, ServerMode.SILENT, Optional.empty());
     }
 
-    /** Parses a server's response to the four-letter command {@code srvrResponse}. */
+    /** Parses a server's response to the four-letter command {@code srvr}. */
     public static ZooKeeperServerState parse(Endpoint endpoint, String srvrResponse) {
         Map<String, String> fields = parseKeyValues(srvrResponse, ": ");
         return new ZooKeeperServerState(

@@ -173,8 +173,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
 
     private Outcome planAndAdvance(ReassignmentPoll poll, MissingBrokerStatus missingBrokers, long startNanos) {
         StepContext context = poll.context();
-        OrientedDecision direction = OrientedDecision.of(poll.step(), decisions.load(context.run()));
-        ReassignmentRequest request = buildRequest(poll, direction.decision(), missingBrokers);
+        OrientedDecision orientedDecision = OrientedDecision.of(poll.step(), decisions.load(context.run()));
+        ReassignmentRequest request = buildRequest(poll, orientedDecision.decision(), missingBrokers);
         List<PartitionId> underMinInSync = new PartitionHealthChecks(request).findUnderMinInSync();
         if (!underMinInSync.isEmpty()) {
             return poll.waitForMinInSync(underMinInSync);
@@ -191,7 +191,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         return ReassignmentPlanner.plan(request)
                 .match(
                         plan -> {
-                            saveDecision(plan.decision(), direction, context);
+                            saveDecision(plan.decision(), orientedDecision, context);
                             return advancePlan(poll, request, plan, fullDiskBlockers, Duration.ofNanos(System.nanoTime() - startNanos));
                         },
                         poll::toBlockedOutcome);
@@ -228,9 +228,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
      * Stores the decision before any partition moves, so that an instance that takes over does not choose different
      * targets.
      */
-    private void saveDecision(AssignmentDecision decision, OrientedDecision direction, StepContext context) {
-        if (!decision.equals(direction.decision())) {
-            decisions.save(context.run(), direction.toStoredDirection(decision));
+    private void saveDecision(AssignmentDecision decision, OrientedDecision orientedDecision, StepContext context) {
+        if (!decision.equals(orientedDecision.decision())) {
+            decisions.save(context.run(), orientedDecision.toStoredDirection(decision));
         }
     }
 

@@ -39,15 +39,15 @@ public record ReassignmentConcurrency(int copies,@JsonProperty("changed")  Insta
     /**
      * Returns the concurrency after another poll.
      *
-     * @param stall the longest producer wait since the previous poll
+     * @param observedWait the longest producer wait since the previous poll
      * @param isStrained whether replicas that are not being moved lag, or the brokers report slow requests
      */
-    ReassignmentConcurrency adapt(Optional<Duration> stall, boolean isStrained, int plannedCopies, Instant now) {
-        Optional<Duration> newMaxWait = stall.flatMap(waitTime ->
-                        maxWait.filter(previousMax -> previousMax.compareTo(waitTime) > 0).or(() -> stall))
+    ReassignmentConcurrency adapt(Optional<Duration> observedWait, boolean isStrained, int plannedCopies, Instant now) {
+        Optional<Duration> newMaxWait = observedWait.flatMap(waitTime ->
+                        maxWait.filter(previousMax -> previousMax.compareTo(waitTime) > 0).or(() -> observedWait))
                 .or(() -> maxWait);
         Duration sinceLastChange = Duration.between(changedAt, now);
-        if (isStrained || stall.filter(waitTime -> waitTime.compareTo(MAX_TOLERATED_WAIT) > 0).isPresent()) {
+        if (isStrained || observedWait.filter(waitTime -> waitTime.compareTo(MAX_TOLERATED_WAIT) > 0).isPresent()) {
             int reducedCopies = sinceLastChange.compareTo(DECREASE_COOLDOWN) < 0 ? copies : Math.max(1, copies / 2);
             Instant changeTime = reducedCopies < copies || sinceLastChange.compareTo(DECREASE_COOLDOWN) >= 0 ? now : changedAt;
             return new ReassignmentConcurrency(reducedCopies, changeTime, Math.min(minCopies, reducedCopies), newMaxWait);

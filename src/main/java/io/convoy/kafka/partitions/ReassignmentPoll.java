@@ -78,17 +78,17 @@ record ReassignmentPoll(
     }
 
     Outcome complete() {
-        ThrottleRemoval throttleRemoval = throttleManager.removeThrottle(throttleSite());
+        ThrottleRemoval throttleRemoval = throttleManager.removeThrottle(throttleContext());
         Outcome outcome =
                 throttleRemoval.isDone() ? ReassignmentCompletion.toOutcome(view, step, throttleRemoval) : Outcome.waiting(throttleRemoval.describe(), POLL_INTERVAL);
-        return outcome instanceof Outcome.Done done ? withLogDirectories(done) : outcome;
+        return outcome instanceof Outcome.Done done ? verifyLogDirectories(done) : outcome;
     }
 
     /**
      * Checks the source brokers' log directories before completing. The metadata omits topics that an ACL hides, so it
      * cannot prove that a broker is empty.
      */
-    private Outcome withLogDirectories(Outcome.Done done) {
+    private Outcome verifyLogDirectories(Outcome.Done done) {
         TopicVisibility visibility = liveCluster.withAdmin(AclReader::new).readVisibility(step.source(), Set.of());
         return StepObjections.raise(
                         context,
@@ -108,17 +108,17 @@ record ReassignmentPoll(
         for (ReassignmentOperation operation : operations) {
             delayReason = delayReason.or(() -> operation.match(
                     this::addReplicas,
-                    elect -> runUnhindered(() -> liveCluster.electPreferredLeaders(elect.partitions())),
-                    finish -> runUnhindered(() -> liveCluster.reassignPartitions(finish.replicas()))));
+                    elect -> runWithoutDelay(() -> liveCluster.electPreferredLeaders(elect.partitions())),
+                    finish -> runWithoutDelay(() -> liveCluster.reassignPartitions(finish.replicas()))));
             hasElection |= operation.phase() == ReassignmentOperation.Phase.ELECT;
         }
         Progress reportedProgress = delayReason.map(progress::appendDetail).orElse(progress);
         Optional<ThrottleStatus> throttleStatus =
-                saveLagSampleOf(throttleManager.adjustWithoutRemoving(throttleSiteFor(operations), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
+                saveLagSampleOf(throttleManager.adjustWithoutRemoving(throttleContextFor(operations), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
         return toWaitingOutcome(reportedProgress, throttleStatus, hasElection ? POLL_INTERVAL : COPY_POLL_INTERVAL);
     }
 
-    private static Optional<String> runUnhindered(Runnable action) {
+    private static Optional<String> runWithoutDelay(Runnable action) {
         action.run();
         return Optional.empty();
     }
@@ -130,7 +130,7 @@ record ReassignmentPoll(
     private Optional<String> addReplicas(ReassignmentOperation.Add add) {
         ThrottleLists lists = ThrottleLists.of(add.replicas(), view.partitions());
         Optional<Long> rate = step.throttleBytesPerSecond().filter(ignored -> !lists.isEmpty());
-        if (rate.isPresent() && !throttleManager.throttleNewCopies(throttleSite(), context.run(), lists, rate.get())) {
+        if (rate.isPresent() && !throttleManager.throttleNewCopies(throttleContext(), context.run(), lists, rate.get())) {
             return Optional.of("another Convoy task is changing the throttle");
         }
         liveCluster.reassignPartitions(add.replicas());
@@ -148,11 +148,11 @@ record ReassignmentPoll(
     }
 
     private Optional<ThrottleStatus> adjustThrottle() {
-        return saveLagSampleOf(throttleManager.adjustOrRemove(throttleSite(), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
+        return saveLagSampleOf(throttleManager.adjustOrRemove(throttleContext(), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
     }
 
     private Optional<ThrottleStatus> saveLagSampleOf(Optional<ThrottleStatus> throttleStatus) {
-        saveLagSample(throttleStatus.flatMap(ThrottleStatus::pulse));
+        saveLagSample(throttleStatus.flatMap(ThrottleStatus::lagSample));
         return throttleStatus;
     }
 
@@ -164,7 +164,7 @@ record ReassignmentPoll(
         return memory.get().orElse(ReassignmentMemory.EMPTY);
     }
 
-    private ThrottleContext throttleSiteFor(List<ReassignmentOperation> startedOperations) {
+    private ThrottleContext throttleContextFor(List<ReassignmentOperation> startedOperations) {
         Set<String> topics = startedOperations.stream()
                 .flatMap(operation -> operation.partitions().stream())
                 .map(PartitionId::topic)
@@ -172,7 +172,7 @@ record ReassignmentPoll(
         return new ThrottleContext(context.cluster().name(), liveCluster, view, topics);
     }
 
-    private ThrottleContext throttleSite() {
+    private ThrottleContext throttleContext() {
         return new ThrottleContext(context.cluster().name(), liveCluster, view);
     }
 }

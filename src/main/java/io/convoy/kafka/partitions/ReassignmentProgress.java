@@ -20,7 +20,7 @@ import java.util.OptionalDouble;
  *
  * @param partitions the number of partitions in the cluster
  * @param bytes the size of all their replicas
- * @param parts the replica count of each new broker at the last full scan
+ * @param parts one progress line for each new broker, with its replica count at the last full scan
  */
 record ReassignmentProgress(int partitions, long bytes, List<Progress.Part> parts) {
 

@@ -112,7 +112,7 @@ final class EvenShares {
             double min = 0;
             double max = 0;
             for (int factor = 1; factor < weightByReplicationFactor.length; factor++) {
-                RackSpread spread = new RackSpread(brokerIndex, factor);
+                RackReplicaBounds spread = new RackReplicaBounds(brokerIndex, factor);
                 min += weightByReplicationFactor[factor] * spread.minReplicas(rack);
                 max += weightByReplicationFactor[factor] * spread.maxReplicas(rack);
             }

@@ -25,20 +25,20 @@ final class GreedyPlacement {
     private final WorkingPlacement placement;
     private final ImbalanceScore score;
     private final RackPairing pairing;
-    private final TopicSpread topics;
+    private final TopicSpread topicSpread;
 
     GreedyPlacement(WorkingPlacement placement, ImbalanceScore score, RackPairing pairing) {
         this.placement = placement;
         this.score = score;
         this.pairing = pairing;
-        topics = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
+        topicSpread = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
     }
 
     void placeAll() {
         int partitions = placement.partitions().size();
         for (int partition = 0; partition < partitions; partition++) {
             for (int broker : placement.holdersOf(partition)) {
-                topics.increment(partition, broker);
+                topicSpread.increment(partition, broker);
             }
         }
         for (int partition = 0; partition < partitions; partition++) {
@@ -51,7 +51,7 @@ final class GreedyPlacement {
         for (int slot = 0; slot < demand.unassignedCount(); slot++) {
             int broker = chooseBroker(partition, findPairedRack(demand.replacedBrokers(), slot));
             placement.addReplica(partition, broker);
-            topics.increment(partition, broker);
+            topicSpread.increment(partition, broker);
         }
     }
 
@@ -121,7 +121,7 @@ final class GreedyPlacement {
         double costOf(int candidate) {
             return placement.hasCapacity(candidate, size)
                     ? score.scoreIncrease(candidate, size, 1)
-                            + SAME_TOPIC_PENALTY * topics.countFor(partition, candidate) * score.marginalCost(candidate, size, 1)
+                            + SAME_TOPIC_PENALTY * topicSpread.countFor(partition, candidate) * score.marginalCost(candidate, size, 1)
                     : Double.MAX_VALUE;
         }
 

@@ -30,7 +30,7 @@ final class LeaderSelector {
     private final int[][] candidates;
     private final int[] leaders;
     private final List<NavigableSet<Integer>> partitionsByLeader;
-    private final TopicSpread topics;
+    private final TopicSpread topicSpread;
     private final BitSet exhaustedBrokers = new BitSet();
 
     private LeaderSelector(WorkingPlacement placement) {
@@ -42,7 +42,7 @@ final class LeaderSelector {
         partitionsByLeader = IntStream.range(0, placement.brokerIndex().size())
                 .<NavigableSet<Integer>>mapToObj(ignored -> new TreeSet<>())
                 .toList();
-        topics = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
+        topicSpread = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
     }
 
     /** Returns the broker index of each partition's leader; negative if the leader is not in the destination. */
@@ -99,11 +99,11 @@ final class LeaderSelector {
         leaders[partition] = Arrays.stream(candidates[partition])
                 .boxed()
                 .min(Comparator.<Integer>comparingInt(broker -> partitionsByLeader.get(broker).size())
-                        .thenComparingInt(broker -> topics.countFor(partition, broker)))
+                        .thenComparingInt(broker -> topicSpread.countFor(partition, broker)))
                 .orElse(NONE);
         if (leaders[partition] != NONE) {
             partitionsByLeader.get(leaders[partition]).add(partition);
-            topics.increment(partition, leaders[partition]);
+            topicSpread.increment(partition, leaders[partition]);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 final class ReplicaLoadBalancer {
 
-    // A quarter of the 2 % deviation that the placement aims for.
+    // This is a quarter of the 2 % deviation that the placement aims for.
     private static final double TOLERANCE = 0.005;
     private static final int MAX_PARTNERS = 16;
     private static final int STEPS_PER_BROKER = 60;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record SourceAndDestination(
         List<Broker> sources, List<Broker> destinations, Set<BrokerId> lostBrokers, boolean isRelaxed) {
 
-    /** Creates both groups without lost brokers and without relaxed requirements. */
+    /** Creates both sides without lost brokers and without relaxed requirements. */
     public SourceAndDestination(List<Broker> sources, List<Broker> destinations) {
         this(sources, destinations, Set.of(), false);
     }
@@ -42,7 +42,7 @@ public record SourceAndDestination(
         });
     }
 
-    /** Returns the groups for a rollback, with sources and destinations swapped. */
+    /** Returns the sides for a rollback, with sources and destinations swapped. */
     public SourceAndDestination swapped() {
         return new SourceAndDestination(destinations, sources, lostBrokers, isRelaxed);
     }

@@ -74,7 +74,7 @@ record KafkaPlanningSnapshot(
     /** Adds findings about the permissions that the plan's strategy needs and that Convoy's login lacks. */
     ChangePlan addMissingPermissionFindings(ChangePlan plan) {
         boolean isShared = plan.strategy().equals(SharedClusterPlanBuilder.STRATEGY);
-        return plan.withFindings(rights.map(login -> isShared ? login.checkSharedCluster(cluster()) : login.checkTwoClusters())
+        return plan.withFindings(rights.map(loginRights -> isShared ? loginRights.checkSharedCluster(cluster()) : loginRights.checkTwoClusters())
                 .orElse(List.of()));
     }
 

@@ -87,7 +87,7 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
                 migration,
                 admin.readQuorum(),
                 listeners,
-                admin.listOtherGroups(),
+                admin.listNonConsumerGroups(),
                 Optional.of(admin.withAdmin(AclReader::new).readRights()));
     }
 }

@@ -149,13 +149,13 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                 .target()
                 .flatMap(target -> target.cutover())
                 .flatMap(Cutover::webhook)
-                .<Step>map(hook -> toWebhookStep(hook, from, to))
+                .<Step>map(webhook -> toWebhookStep(webhook, from, to))
                 .orElseGet(
                         () -> new Gate("Do all producers write to " + to + " only, and none of them to " + from + "?"));
     }
 
-    private static Step toWebhookStep(MigrationTarget.Webhook hook, String from, String to) {
-        return new Webhook(hook.url(), hook.secret(), "move producers from " + from + " to " + to);
+    private static Step toWebhookStep(MigrationTarget.Webhook webhook, String from, String to) {
+        return new Webhook(webhook.url(), webhook.secret(), "move producers from " + from + " to " + to);
     }
 
     StepDraft awaitQuietStep() {

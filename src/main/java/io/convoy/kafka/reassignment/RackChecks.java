@@ -68,8 +68,8 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
     }
 
     /**
-     * Describes the topics that have an undecided partition whose requirement exceeds what is available, each with that
-     * requirement.
+     * Describes the topics with a partition that has no decided target and needs more brokers or racks than are
+     * available, each with the number that it needs.
      */
     private static Optional<String> describeTopicsAbove(
             List<PartitionDemand> partitions, ToIntFunction<PartitionDemand> requirement, int available) {

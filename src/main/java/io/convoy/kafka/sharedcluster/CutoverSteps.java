@@ -13,7 +13,10 @@ import java.util.Optional;
 /** Builds the plan steps that move the clients' bootstrap lists to the new brokers. */
 final class CutoverSteps {
 
-    /** Twice the default time for which clients cache cluster metadata ({@code metadata.max.age.ms}). */
+    /**
+     * The default quiet time, which is twice the default time for which clients cache cluster metadata ({@code
+     * metadata.max.age.ms}).
+     */
     private static final Duration DEFAULT_QUIET_TIME = Duration.ofMinutes(10);
 
     private static final Duration QUOTA_STEP_DURATION = Duration.ofSeconds(10);

@@ -80,13 +80,13 @@ final class SharedClusterFindings {
     }
 
     private static List<Finding> checkUnknownBrokers(SharedClusterMigration migration) {
-        return migration.unknownBrokers().isEmpty()
+        return migration.describeUnknownBrokers().isEmpty()
                 ? List.of()
                 : List.of(new Finding(
                         Finding.Severity.BLOCKER,
                         "brokers",
                         "Brokers that the inventory does not name, neither as source nor as target: "
-                                + MigrationBlocker.abbreviateList(migration.unknownBrokers()),
+                                + MigrationBlocker.abbreviateList(migration.describeUnknownBrokers()),
                         "Name every broker's address in the inventory."));
     }
 

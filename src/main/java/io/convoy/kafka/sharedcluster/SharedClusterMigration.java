@@ -90,7 +90,7 @@ public record SharedClusterMigration(
     /** Returns a copy with the details that the plan's steps need. This reads the write rate of every partition. */
     public SharedClusterMigration withDetails(LiveCluster liveCluster, Instant now) {
         BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(
-                liveCluster.readBrokerFiles(sourceIds().stream().map(BrokerId::new).toList()));
+                liveCluster.readBrokerConfigs(sourceIds().stream().map(BrokerId::new).toList()));
         Traffic measuredTraffic = observed.map(view -> liveCluster.readTraffic(view, now)).orElse(Traffic.UNKNOWN);
         return new SharedClusterMigration(
                 nodes,
@@ -167,7 +167,7 @@ public record SharedClusterMigration(
     }
 
     /** Describes the live brokers that belong to neither the source nor the destination. */
-    List<String> unknownBrokers() {
+    List<String> describeUnknownBrokers() {
         Set<String> knownAddresses = Stream.concat(nodes.sourceNodes().stream(), nodes.targetNodes().stream())
                 .flatMap(node -> node.address().stream())
                 .collect(Collectors.toSet());

@@ -63,7 +63,7 @@ record VoterChange(SharedClusterMigration migration, Quorum quorum) {
     }
 
     /** Describes the voters that the inventory does not name, each with its host. */
-    List<String> unknownVoters() {
+    List<String> describeUnknownVoters() {
         Set<String> inventoryAddresses = Stream.of(
                         migration.nodes().sourceNodes(),
                         migration.nodes().sourceControllers(),

@@ -16,11 +16,11 @@ final class VoterFindings {
 
     static List<Finding> of(VoterChange voterChange) {
         List<Finding> findings = new ArrayList<>();
-        if (!voterChange.unknownVoters().isEmpty()) {
+        if (!voterChange.describeUnknownVoters().isEmpty()) {
             findings.add(new Finding(
                     Severity.BLOCKER,
                     SUBJECT,
-                    "Controllers vote that the inventory does not name: " + MigrationBlocker.abbreviateList(voterChange.unknownVoters()) + ".",
+                    "Controllers vote that the inventory does not name: " + MigrationBlocker.abbreviateList(voterChange.describeUnknownVoters()) + ".",
                     "Name them with their addresses under 'controllers' of their datacenter, beside its brokers."));
         }
         if (!voterChange.quorum().lagging().isEmpty()) {

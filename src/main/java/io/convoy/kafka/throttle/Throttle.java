@@ -105,8 +105,8 @@ record Throttle(
         return new Throttle(run, bytesPerSecond, mergedEntries, rates);
     }
 
-    private static List<String> union(List<String> first, List<String> other) {
-        return Stream.concat(first.stream(), other.stream()).distinct().toList();
+    private static List<String> union(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
     /**
@@ -147,9 +147,9 @@ record Throttle(
     }
 
     Set<ThrottleSetting> settings() {
-        Set<ThrottleSetting> merged = new TreeSet<>(entries.keySet());
-        merged.addAll(originalRates.keySet());
-        return merged;
+        Set<ThrottleSetting> allSettings = new TreeSet<>(entries.keySet());
+        allSettings.addAll(originalRates.keySet());
+        return allSettings;
     }
 
     List<String> brokerIds() {

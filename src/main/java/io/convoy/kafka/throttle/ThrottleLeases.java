@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Replication throttles as leases. The step that copies partitions maintains its own throttle. */
+/**
+ * Treats replication throttles as leases, so that an abandoned throttle is removed. While a step copies partitions,
+ * that step maintains the throttle itself.
+ */
 @Singleton
 public class ThrottleLeases implements LeaseKind<Throttle> {
 
@@ -44,7 +47,7 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
                 .toList();
     }
 
-    /** Kafka continues a reassignment while the run is idle. */
+    /** Returns whether throttled copies are still running. Kafka continues a reassignment while the run is idle. */
     @Override
     public boolean isNeededWhileIdle(Cluster cluster) {
         return ledger
@@ -55,7 +58,10 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
                 .isPresent();
     }
 
-    /** Decides again under the lock: the run may have resumed, or another run may have taken the throttle over. */
+    /**
+     * Removes the throttle after checking again under the lock, because the run may have resumed or another run may
+     * have taken the throttle over.
+     */
     @Override
     public Optional<String> restore(Cluster cluster, Throttle throttle, BooleanSupplier isStillAbandoned) {
         return ledger
@@ -64,7 +70,7 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
                     ThrottleContext throttleContext = new ThrottleContext(cluster.name(), liveCluster, liveCluster.readState());
                     boolean isTakenOver = ledger
                             .findThrottle(cluster.name())
-                            .filter(now -> !now.run().equals(throttle.run()))
+                            .filter(recorded -> !recorded.run().equals(throttle.run()))
                             .isPresent();
                     if (isTakenOver || !isStillAbandoned.getAsBoolean()) {
                         return Optional.of("a run needs the throttle again");

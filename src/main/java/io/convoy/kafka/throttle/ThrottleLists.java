@@ -58,14 +58,14 @@ public record ThrottleLists(
 
     /** Returns the union of both lists. */
     ThrottleLists merge(ThrottleLists otherLists) {
-        Set<ThrottleSetting> merged = new TreeSet<>(rates);
-        merged.addAll(otherLists.rates);
-        return new ThrottleLists(mergeByTopic(leaders, otherLists.leaders), mergeByTopic(followers, otherLists.followers), merged);
+        Set<ThrottleSetting> mergedRates = new TreeSet<>(rates);
+        mergedRates.addAll(otherLists.rates);
+        return new ThrottleLists(mergeByTopic(leaders, otherLists.leaders), mergeByTopic(followers, otherLists.followers), mergedRates);
     }
 
-    private static Map<String, List<String>> mergeByTopic(Map<String, List<String>> first, Map<String, List<String>> other) {
+    private static Map<String, List<String>> mergeByTopic(Map<String, List<String>> first, Map<String, List<String>> second) {
         Map<String, List<String>> merged = new TreeMap<>(first);
-        other.forEach((topic, entries) ->
+        second.forEach((topic, entries) ->
                 merged.merge(topic, entries, (firstEntries, secondEntries) -> Stream.concat(firstEntries.stream(), secondEntries.stream())
                         .distinct()
                         .toList()));
@@ -88,9 +88,9 @@ public record ThrottleLists(
 
     /** Returns all affected topic and broker settings. */
     Set<ThrottleSetting> settings() {
-        Set<ThrottleSetting> merged = new TreeSet<>(rates);
-        merged.addAll(entriesBySetting().keySet());
-        return merged;
+        Set<ThrottleSetting> allSettings = new TreeSet<>(rates);
+        allSettings.addAll(entriesBySetting().keySet());
+        return allSettings;
     }
 
     private static List<BrokerId> findNewReplicas(PartitionState state, Assignment batch) {

@@ -39,7 +39,7 @@ public class ThrottleManager {
      * @param description the text for the step's progress
      * @param lagSample the sample with which the next poll is compared
      */
-    public record ThrottleStatus(String description, Optional<ReplicaLagSample> pulse) {}
+    public record ThrottleStatus(String description, Optional<ReplicaLagSample> lagSample) {}
 
     /**
      * Throttles copies that are about to start, in addition to the running ones. Returns false if another task holds
@@ -126,7 +126,7 @@ public class ThrottleManager {
     }
 
     private static ThrottleStatus toStatus(ThrottleRate rate, ReplicaLagSample lagSample) {
-        String text = "throttled to " + new ByteSize(rate.current()) + " a second and broker";
+        String text = "throttled to " + new ByteSize(rate.current()) + " a second per broker";
         if (rate.current() < rate.planned()) {
             text += ", lowered from " + new ByteSize(rate.planned()) + " because other partitions lag";
         } else if (rate.current() > rate.planned()) {

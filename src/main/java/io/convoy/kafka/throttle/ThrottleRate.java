@@ -25,7 +25,7 @@ record ThrottleRate(long planned, long current) {
     ThrottleRate {
         if (planned < 1 || current < 1) {
             throw new IllegalArgumentException(
-                    "Nothing is ever copied at " + planned + " or " + current + " bytes a second");
+                    "Throttle rates must be positive, but are " + planned + " and " + current + " bytes a second");
         }
     }
 

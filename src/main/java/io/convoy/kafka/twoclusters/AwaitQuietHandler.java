@@ -35,13 +35,13 @@ class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
     public Outcome advance(AwaitQuiet step, StepContext context) {
         Map<PartitionId, LogSpan> logs =
                 connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readLogSpans();
-        EndOffsets ends = EndOffsets.observe(step.datacenter(), logs, Set.of(), context);
-        Duration quietTime = ends.quietDuration(context.now());
+        EndOffsets endOffsets = EndOffsets.observe(step.datacenter(), logs, Set.of(), context);
+        Duration quietTime = endOffsets.quietDuration(context.now());
         if (quietTime.compareTo(step.apart()) >= 0) {
             return Outcome.done("The ends of all " + logs.size() + " partitions of " + step.datacenter()
                     + " have not changed for " + quietTime.toSeconds() + " s");
         }
-        List<String> changedTopics = ends.listChangedWithin(step.apart(), context.now());
+        List<String> changedTopics = endOffsets.listChangedWithin(step.apart(), context.now());
         String quietText = "Nothing was written for " + quietTime.toSeconds() + " of "
                 + step.apart().toSeconds() + " s";
         return Outcome.waiting(

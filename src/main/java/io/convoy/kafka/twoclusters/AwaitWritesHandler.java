@@ -35,11 +35,11 @@ class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
 
     @Override
     public Outcome advance(AwaitWrites step, StepContext context, StepMemory<WriteQuiescence> memory) {
-        ConsumptionSnapshot view = connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readConsumption();
-        WriteQuiescence activity = WriteQuiescence.observe(view, context.now(), memory);
-        if (!activity.grown().isEmpty()) {
+        ConsumptionSnapshot consumption = connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readConsumption();
+        WriteQuiescence quiescence = WriteQuiescence.observe(consumption, context.now(), memory);
+        if (!quiescence.grown().isEmpty()) {
             return Outcome.done(
-                    "Records arrive in " + step.datacenter() + ", in " + MigrationBlocker.abbreviateList(activity.grown()));
+                    "Records arrive in " + step.datacenter() + ", in " + MigrationBlocker.abbreviateList(quiescence.grown()));
         }
         if (context.confirmation().isPresent()) {
             return Outcome.done("No record arrives in " + step.datacenter() + "; confirmed: "
@@ -47,7 +47,7 @@ class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
         }
         return Outcome.waiting(
                 "No record has arrived in " + step.datacenter() + " for "
-                        + activity.quietDuration().toSeconds()
+                        + quiescence.quietDuration().toSeconds()
                         + " s. Check that producers write to it, or confirm this step if they have nothing to write",
                 POLL_INTERVAL);
     }

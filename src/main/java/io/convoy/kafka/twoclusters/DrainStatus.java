@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param lagByGroup for each lagging group, the number of unread offsets in each partition that it has not read to the
  *     end
  */
-public record DrainStatus(ConsumptionSnapshot view, Map<String, Map<PartitionId, Long>> lagByGroup) {
+public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<PartitionId, Long>> lagByGroup) {
 
     /**
      * A larger lag is assumed to contain records. A smaller lag is checked, because it may consist of transaction
@@ -30,24 +30,24 @@ public record DrainStatus(ConsumptionSnapshot view, Map<String, Map<PartitionId,
      */
     static final long MAX_MARKER_OFFSETS = 10_000;
 
-    public static DrainStatus of(LogReader logReader, ConsumptionSnapshot view) {
+    public static DrainStatus of(LogReader logReader, ConsumptionSnapshot consumption) {
         Map<String, Map<PartitionId, Long>> lagByGroup = new TreeMap<>();
-        for (GroupState group : view.groups()) {
-            Map<PartitionId, Long> lagByPartition = computeLagByPartition(logReader, view, group);
+        for (GroupState group : consumption.groups()) {
+            Map<PartitionId, Long> lagByPartition = computeLagByPartition(logReader, consumption, group);
             if (!lagByPartition.isEmpty()) {
                 lagByGroup.put(group.name(), lagByPartition);
             }
         }
-        return new DrainStatus(view, lagByGroup);
+        return new DrainStatus(consumption, lagByGroup);
     }
 
     /** Lists the topics with a partition whose records no group has read to the end. */
     public Set<String> listUnreadTopics() {
         Map<String, List<String>> groupsByTopic = new HashMap<>();
-        view.groups().forEach(group -> group.topics()
+        consumption.groups().forEach(group -> group.topics()
                 .forEach(topic ->
                         groupsByTopic.computeIfAbsent(topic, ignored -> new ArrayList<>()).add(group.name())));
-        return view.logs().entrySet().stream()
+        return consumption.logs().entrySet().stream()
                 .filter(log -> !log.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(partition -> groupsByTopic.getOrDefault(partition.topic(), List.of()).stream()
@@ -58,22 +58,22 @@ public record DrainStatus(ConsumptionSnapshot view, Map<String, Map<PartitionId,
 
     /** Lists the topics in which every partition is empty or was read to its end by some group. */
     public Set<String> listDrainedTopics() {
-        Set<String> drainedTopics = new TreeSet<>(view.endOffsetSums().keySet());
+        Set<String> drainedTopics = new TreeSet<>(consumption.endOffsetSums().keySet());
         drainedTopics.removeAll(listUnreadTopics());
         return drainedTopics;
     }
 
     /** Describes the lag of each group that has one. */
     public Map<String, String> describeLags() {
-        return view.groups().stream()
+        return consumption.groups().stream()
                 .filter(group -> lagByGroup.containsKey(group.name()))
                 .collect(Collectors.toMap(GroupState::name, group -> describeLag(group, totalLag(group))));
     }
 
-    private static Map<PartitionId, Long> computeLagByPartition(LogReader logReader, ConsumptionSnapshot view, GroupState group) {
+    private static Map<PartitionId, Long> computeLagByPartition(LogReader logReader, ConsumptionSnapshot consumption, GroupState group) {
         Map<PartitionId, Long> lagByPartition = new TreeMap<>();
-        view.findUnreadPartitions(group).forEach((partition, position) -> {
-            long end = view.logSpanOf(partition).end();
+        consumption.findUnreadPartitions(group).forEach((partition, position) -> {
+            long end = consumption.logSpanOf(partition).end();
             if (end - position > MAX_MARKER_OFFSETS || !logReader.hasNoRecordsBetween(partition, position, end)) {
                 lagByPartition.put(partition, end - position);
             }
@@ -84,13 +84,13 @@ public record DrainStatus(ConsumptionSnapshot view, Map<String, Map<PartitionId,
     Progress toProgress() {
         List<Progress.Part> parts = new ArrayList<>();
         long totalRemaining = 0;
-        for (GroupState group : view.groups()) {
+        for (GroupState group : consumption.groups()) {
             long groupLag = totalLag(group);
             totalRemaining += groupLag;
             parts.add(new Progress.Part(group.name(), describeLag(group, groupLag), fractionRead(group, groupLag)));
         }
         return new Progress(
-                lagByGroup.size() + " of " + view.groups().size() + " groups have records to read, " + totalRemaining + " in all",
+                lagByGroup.size() + " of " + consumption.groups().size() + " groups have records to read, " + totalRemaining + " in all",
                 OptionalDouble.empty(),
                 parts);
     }
@@ -111,7 +111,7 @@ public record DrainStatus(ConsumptionSnapshot view, Map<String, Map<PartitionId,
     }
 
     private OptionalDouble fractionRead(GroupState group, long groupLag) {
-        long totalOffsets = view.logs().entrySet().stream()
+        long totalOffsets = consumption.logs().entrySet().stream()
                 .filter(log -> group.topics().contains(log.getKey().topic()))
                 .mapToLong(log -> log.getValue().end() - log.getValue().start())
                 .sum();

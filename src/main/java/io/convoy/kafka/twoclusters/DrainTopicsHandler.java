@@ -42,7 +42,7 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
     public Outcome advance(DrainTopics step, StepContext context) {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
         DrainStatus drain = DrainStatus.of(admin, admin.readConsumption());
-        Duration quietTime = EndOffsets.observe(step.datacenter(), drain.view().logs(), drain.listDrainedTopics(), context)
+        Duration quietTime = EndOffsets.observe(step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context)
                 .quietDuration(context.now());
         Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
         if (lags.isEmpty()) {
@@ -54,7 +54,7 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                             POLL_INTERVAL);
         }
         if (context.now().isBefore(context.attemptStarted().plus(EXPECTED_DRAIN_TIME))) {
-            drain.view().groups().stream().filter(GroupState::hasMembers).forEach(group -> lags.remove(group.name()));
+            drain.consumption().groups().stream().filter(GroupState::hasMembers).forEach(group -> lags.remove(group.name()));
         }
         return GroupWaivers.raiseObjections(context, "Groups have not read " + step.datacenter() + " to its end", lags, POLL_INTERVAL)
                 .orElseGet(() -> new Outcome.Waiting(drain.toProgress(), POLL_INTERVAL));
@@ -64,12 +64,12 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
         List<String> evidence = new ArrayList<>();
         evidence.add("Nothing was written for " + quietTime.toSeconds()
                 + " s, and the groups have committed to the end of every partition that they read");
-        drain.view().groups().stream()
+        drain.consumption().groups().stream()
                 .filter(group -> !drain.lagByGroup().containsKey(group.name()))
                 .forEach(group -> evidence.add(group.name() + ": read to the end of "
                         + Plurals.format(group.committed().size(), "partition") + ", with "
                         + Plurals.format(group.members(), "live member")));
-        List<PartitionId> partitionsWithoutGroup = drain.view().findPartitionsWithoutGroup();
+        List<PartitionId> partitionsWithoutGroup = drain.consumption().findPartitionsWithoutGroup();
         if (!partitionsWithoutGroup.isEmpty()) {
             evidence.add("Read by no group: " + MigrationBlocker.abbreviateList(partitionsWithoutGroup));
         }

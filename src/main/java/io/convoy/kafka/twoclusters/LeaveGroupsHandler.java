@@ -35,7 +35,7 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
     @Override
     public Outcome advance(LeaveGroups step, StepContext context) {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
-        Map<String, String> activeGroups = describeActiveGroups(admin.listConsumerGroups(), admin.listOtherGroups());
+        Map<String, String> activeGroups = describeActiveGroups(admin.listConsumerGroups(), admin.listNonConsumerGroups());
         return GroupWaivers.raiseObjections(
                         context,
                         "Remove the addresses of " + step.datacenter() + " from the groups that still read there",

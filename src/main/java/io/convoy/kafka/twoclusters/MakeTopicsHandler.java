@@ -54,7 +54,7 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
         }
         applyChanges(diff, destination);
         return Outcome.waiting(
-                diff.toCreate().size() + " topics to make, " + diff.toGrow().size() + " to grow and "
+                diff.toCreate().size() + " topics to create, " + diff.toGrow().size() + " to grow and "
                         + diff.toConfigure().size() + " to configure, of " + desiredTopics.size(),
                 POLL_INTERVAL);
     }

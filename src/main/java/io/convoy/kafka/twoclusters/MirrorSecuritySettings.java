@@ -52,7 +52,10 @@ record MirrorSecuritySettings(KafkaConnection connection) {
                     "the file " + file);
         }
 
-        /** MirrorMaker does not ask Kubernetes: it reads the Secret's keys as files, as a volume presents them. */
+        /**
+         * Creates the variable for a Kubernetes Secret. MirrorMaker does not call the Kubernetes API, so it reads the
+         * Secret's keys as files from a mounted volume.
+         */
         private static ConfigVariable ofMountedSecret(KubernetesSecretName secret, String suffix) {
             String directory = "/etc/convoy/" + secret.namespace() + "/" + secret.name();
             String file = secret.key()

@@ -36,7 +36,10 @@ public record MirrorSettings(TwoClusterMigration migration) {
             "message.timestamp.after.max.ms",
             String.valueOf(Long.MAX_VALUE));
 
-    /** MirrorMaker's default exclusions, and every timestamp setting: it would otherwise restore the limits while it copies. */
+    /**
+     * The topic settings that MirrorMaker must not synchronise: its default exclusions, and every timestamp setting,
+     * because it would otherwise restore the timestamp limits while it copies.
+     */
     private static final String UNSYNCED_SETTINGS =
             ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable,"
                     + " min.insync.replicas";

@@ -35,21 +35,21 @@ class ReadBothHandler implements StatelessHandler<ReadBoth> {
         List<GroupState> sourceGroups = connections.getTopicAdminForSide(context.cluster(), step.source()).listConsumerGroups();
         List<GroupState> destinationGroups =
                 connections.getTopicAdminForSide(context.cluster(), step.destination()).listConsumerGroups();
-        GroupCoverage comparison = GroupCoverage.compare(sourceGroups, destinationGroups);
+        GroupCoverage coverage = GroupCoverage.compare(sourceGroups, destinationGroups);
         DestinationInUse.recordIn(context.notes());
         return GroupWaivers.raiseObjections(
                         context,
                         "Not every group of " + step.source() + " reads " + step.destination() + " too",
-                        comparison.problemsByGroup(),
+                        coverage.problemsByGroup(),
                         POLL_INTERVAL)
-                .orElseGet(() -> GroupWaivers.completeStep(buildEvidence(step, comparison), comparison.problemsByGroup()));
+                .orElseGet(() -> GroupWaivers.completeStep(buildEvidence(step, coverage), coverage.problemsByGroup()));
     }
 
-    private static List<String> buildEvidence(ReadBoth step, GroupCoverage comparison) {
-        List<String> evidence = new ArrayList<>(comparison.covered());
-        if (!comparison.idle().isEmpty()) {
+    private static List<String> buildEvidence(ReadBoth step, GroupCoverage coverage) {
+        List<String> evidence = new ArrayList<>(coverage.covered());
+        if (!coverage.idle().isEmpty()) {
             evidence.add("Groups without a live member in " + step.source() + ", which are not checked: "
-                    + MigrationBlocker.abbreviateList(comparison.idle()));
+                    + MigrationBlocker.abbreviateList(coverage.idle()));
         }
         return evidence;
     }

@@ -43,7 +43,7 @@ public record TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> so
 
     public static TwoClusterMigration observe(MigrationNodes nodes, TopicAndGroupAdmin sourceAdmin) {
         KafkaView view = sourceAdmin.readState();
-        BrokerConfiguration brokerConfiguration = BrokerConfiguration.ofFirstBroker(sourceAdmin.readBrokerFiles(
+        BrokerConfiguration brokerConfiguration = BrokerConfiguration.ofFirstBroker(sourceAdmin.readBrokerConfigs(
                 view.brokers().stream().map(KafkaView.LiveBroker::id).toList()));
         return new TwoClusterMigration(nodes, Optional.of(new SourceState(view, sourceAdmin.listTopics(), sourceAdmin.readConsumption(), brokerConfiguration)));
     }

@@ -18,8 +18,8 @@ import java.util.Map;
 record WriteQuiescence(Map<String, Long> written, Instant since, Instant now, List<String> grown) {
 
     /** Compares the snapshot with the previous poll's sample in the step memory, and stores the result there. */
-    static WriteQuiescence observe(ConsumptionSnapshot view, Instant now, StepMemory<WriteQuiescence> memory) {
-        Map<String, Long> endOffsetSums = view.endOffsetSums();
+    static WriteQuiescence observe(ConsumptionSnapshot consumption, Instant now, StepMemory<WriteQuiescence> memory) {
+        Map<String, Long> endOffsetSums = consumption.endOffsetSums();
         WriteQuiescence updated = memory.get()
                 .map(previous -> previous.withSample(endOffsetSums, now))
                 .orElseGet(() -> new WriteQuiescence(endOffsetSums, now, now, List.of()));

@@ -41,7 +41,7 @@ record BrokersOnNewEnsemble(List<Integer> brokers, String connectString) {
 
     private boolean usesNewEnsemble(LiveCluster liveCluster, int brokerId) {
         return Optional.ofNullable(
-                        liveCluster.readBrokerFile(new BrokerId(brokerId)).settings().get(ZOOKEEPER_CONNECT))
+                        liveCluster.readBrokerConfig(new BrokerId(brokerId)).settings().get(ZOOKEEPER_CONNECT))
                 .filter(actualConnect -> splitConnectString(actualConnect).equals(splitConnectString(connectString)))
                 .isPresent();
     }

@@ -111,7 +111,7 @@ final class EnsembleAdmin implements AutoCloseable {
             return Optional.empty();
         } catch (KeeperException e) {
             return Optional.of(toBlocker(e.code())
-                    .orElseThrow(() -> new UnreachableKafkaException("Whether ZooKeeper may be reconfigured", e)));
+                    .orElseThrow(() -> new UnreachableKafkaException("Could not check whether ZooKeeper may be reconfigured", e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableKafkaException("Interrupted while asking ZooKeeper");

@@ -1,5 +1,6 @@
 package io.convoy.kafka.zookeeper;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.plan.model.PlannedServer;
 import java.util.List;
 import java.util.Set;
@@ -44,9 +45,9 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
     }
 
     /** A new server and its current state. */
-    record ForkServer(PlannedServer server, ForkState running) {
+    record ForkServer(PlannedServer server,@JsonProperty("running")  ForkState state) {
         boolean hasState(ForkState expected) {
-            return running == expected;
+            return state == expected;
         }
     }
 

@@ -36,17 +36,20 @@ public final class ExternalZnodes {
 
     private ExternalZnodes() {}
 
-    /** Returns, for each path that the step would delete, whether the old ensemble has that path too. */
-    public static Map<String, Boolean> findOriginals(CleanMetadata segment) {
+    /**
+     * Returns, for each path that the step would delete from the new ensemble, whether the old ensemble has that path
+     * too.
+     */
+    public static Map<String, Boolean> findOriginals(CleanMetadata step) {
         List<String> externalPaths;
         try (ZnodeClient newEnsemble =
-                ZnodeClient.connect(segment.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
-            externalPaths = findPaths(newEnsemble, segment.chroot());
+                ZnodeClient.connect(step.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
+            externalPaths = findPaths(newEnsemble, step.chroot());
         }
         Map<String, Boolean> existsInOldEnsemble = new TreeMap<>();
         if (!externalPaths.isEmpty()) {
             try (ZnodeClient oldEnsemble =
-                    ZnodeClient.connect(segment.others().stream().map(Endpoint::parse).toList())) {
+                    ZnodeClient.connect(step.others().stream().map(Endpoint::parse).toList())) {
                 oldEnsemble.sync();
                 externalPaths.stream()
                         .filter(path -> !path.startsWith(SeparationProbe.PROBE_PREFIX))

@@ -40,7 +40,7 @@ class LeaveServersHandler implements StatelessHandler<LeaveServers> {
                 ? Outcome.done("The ZooKeeper servers " + listEndpoints(step.leaving()) + " no longer answer; only "
                         + listEndpoints(step.servers()) + " follow the ensemble's leader")
                 : Outcome.waiting(
-                        "Of the ensemble of " + listEndpoints(step.servers()) + ": " + String.join("; ", problems), POLL_INTERVAL);
+                        "Waiting for the ensemble of " + listEndpoints(step.servers()) + ": " + String.join("; ", problems), POLL_INTERVAL);
     }
 
     private static List<String> listEndpoints(List<PlannedServer> servers) {

@@ -154,7 +154,7 @@ record VotePromotion(List<ObservedServer> newServers, Map<String, String> server
                 .count();
         return 2 * servingCount > voters.size()
                 ? change
-                : new PromotionAction.Refuse("Of the servers " + voters + ", the next voters, only " + servingCount
+                : new PromotionAction.Refuse("After the next change the voters would be " + voters + ", of which only " + servingCount
                         + " are up, which is no majority: start the others again");
     }
 

@@ -75,7 +75,7 @@ final class ZnodeClient implements AutoCloseable {
     }
 
     boolean exists(String path) {
-        return execute("looking for " + path, () -> client.exists(path, false) != null);
+        return execute("checking for " + path, () -> client.exists(path, false) != null);
     }
 
     /** Lists the names of the znode's children, sorted; empty if the znode does not exist. */
@@ -91,7 +91,7 @@ final class ZnodeClient implements AutoCloseable {
 
     /** Returns whether the znode's ACL keeps an anonymous client from deleting its children. */
     boolean isDeleteProtected(String path) {
-        return execute("reading who may change " + path, () -> {
+        return execute("reading the ACL of " + path, () -> {
             try {
                 return client.getACL(path, null).stream()
                         .noneMatch(acl -> acl.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)
@@ -144,7 +144,7 @@ final class ZnodeClient implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new UnreachableKafkaException("Interrupted while " + action);
         } catch (Exception e) {
-            throw new UnreachableKafkaException("ZooKeeper failed in " + action, e);
+            throw new UnreachableKafkaException("A ZooKeeper request failed while " + action, e);
         }
     }
 

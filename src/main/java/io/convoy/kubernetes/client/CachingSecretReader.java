@@ -16,7 +16,7 @@ final class CachingSecretReader {
     static final Duration VALUE_LIFETIME = Duration.ofSeconds(30);
     static final Duration FAILURE_LIFETIME = Duration.ofSeconds(5);
 
-    /** The API server gave no answer about the Secret. */
+    /** Thrown when the API server does not answer a request for a Secret. */
     static final class NoAnswerException extends IllegalStateException {
         NoAnswerException(String message) {
             super(message);
@@ -27,7 +27,11 @@ final class CachingSecretReader {
     private final LongSupplier nanoTime;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
-    /** @param source reads a Secret by its namespace and name */
+    /**
+     * Creates the cache.
+     *
+     * @param source reads a Secret by its namespace and name
+     */
     CachingSecretReader(BiFunction<String, String, Map<String, String>> source, LongSupplier nanoTime) {
         this.source = source;
         this.nanoTime = nanoTime;

@@ -225,7 +225,7 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
         try {
             return JSON.writeValueAsString(patch);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Texts, numbers, lists and maps can be written as JSON", e);
+            throw new IllegalStateException("Could not write the patch as JSON", e);
         }
     }
 

@@ -93,7 +93,7 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
         }
         cluster.rebuildingDatacenter()
                 .ifPresent(
-                        datacenter -> pendingReasons.add(datacenter + ": its operator is still rebuilding it in its own way"));
+                        datacenter -> pendingReasons.add(datacenter + ": its operator is still running its own rebuild"));
         String error = cluster.error()
                 .map(message -> "; k8ssandra-operator says: " + message)
                 .orElse("");

@@ -66,13 +66,13 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
     }
 
     private Outcome waitForOperators(ClearCluster step) {
-        List<String> pausingClusters = pauseManager.clustersWithPauses();
+        List<String> clustersWithPauses = pauseManager.clustersWithPauses();
         return Outcome.waiting(
-                "The operators are clearing " + step.name() + " away"
-                        + (pausingClusters.isEmpty()
+                "Waiting for the operators to remove " + step.name()
+                        + (clustersWithPauses.isEmpty()
                                 ? ""
-                                : ". If they are those that are paused for " + String.join(", ", pausingClusters)
-                                        + ", this goes on when they run again"),
+                                : ". If they are paused for " + String.join(", ", clustersWithPauses)
+                                        + ", the removal continues when they resume"),
                 POLL_INTERVAL);
     }
 }

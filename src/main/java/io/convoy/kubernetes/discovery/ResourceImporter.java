@@ -23,7 +23,7 @@ final class ResourceImporter {
             return new InventoryReader(MAX_SIZE)
                     .readFleet(JSON.writeValueAsBytes(tree), format, Fleet.DEFAULT_NAME).clusters().stream();
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Resources are plain values", e);
+            throw new IllegalStateException("Could not write the resource as JSON", e);
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The GitOpsOwner tool, Argo CD or Flux, that keeps a resource in sync with a repository and reverts other changes.
+ * The GitOps tool, Argo CD or Flux, that keeps a resource in sync with a repository and reverts other changes.
  *
  * @param application the application or release to which the resource belongs in that tool
  */

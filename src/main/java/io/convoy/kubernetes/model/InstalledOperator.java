@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param software {@code k8ssandra-operator} or {@code cass-operator}
  * @param version the tag of its image; an empty string if there is none
- * @param gitOpsOwner the GitOpsOwner tool that would scale it up again after Convoy has paused it
+ * @param gitOpsOwner the GitOps tool that would scale it up again after Convoy has paused it
  */
 public record InstalledOperator(
         Operator operator,

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
-/** Paused operators as leases. */
+/**
+ * Treats paused Kubernetes operators as leases: an operator is kept scaled down while a run needs that, and is scaled
+ * up again when the pause is abandoned.
+ */
 @Singleton
 class OperatorPauseLeases implements LeaseKind<OperatorPause> {
 
@@ -54,8 +57,8 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
     public void apply(Cluster cluster, OperatorPause pause, Optional<Position> position) {
         pauseManager.enforcePause(KubernetesSides.of(cluster, kubernetesClients).source().api(), pause)
                 .ifPresent(change -> LOG.warnf(
-                        "%s while cluster %s is moving, and is paused again. Find out who did it: Argo CD and Flux do"
-                                + " so by themselves until they are told to leave it alone",
+                        "%s while cluster %s is moving, and is paused again. Find out what scaled it: Argo CD and Flux do"
+                                + " so automatically unless they are configured to ignore its replicas",
                         change, pause.cluster()));
     }
 

@@ -60,7 +60,7 @@ final class AftercareSteps {
         return Stream.concat(
                         migration.sourceCluster().flatMap(cluster -> cluster.resource().helmRelease()).stream(),
                         migration.snapshot().stream()
-                                .flatMap(view -> view.source().operators().stream())
+                                .flatMap(snapshot -> snapshot.source().operators().stream())
                                 .flatMap(operator -> operator.release().stream()))
                 .distinct()
                 .toList();

@@ -32,13 +32,13 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
     @Override
     public Outcome advance(CheckKubernetes step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSnapshot view = stateReader.readSnapshot(context.cluster());
+            KubernetesSnapshot snapshot = stateReader.readSnapshot(context.cluster());
             List<Finding> findings = KubernetesFindings.of(new KubernetesMigration(
-                    context.cluster(), Optional.of(view), K8ssandraPlanner.loadTemplate(context.cluster())));
+                    context.cluster(), Optional.of(snapshot), K8ssandraPlanner.loadTemplate(context.cluster())));
             String blockers = KubernetesFindings.describeBlockers(findings);
             return blockers.isEmpty()
                     ? Outcome.done(
-                            "Saw " + describeSide(view.source()) + " and " + describeSide(view.target()) + ", and no blocker")
+                            "Saw " + describeSide(snapshot.source()) + " and " + describeSide(snapshot.target()) + ", and no blocker")
                     : new Outcome.Blocked(blockers, BLOCKED_POLL_INTERVAL);
         });
     }

@@ -24,18 +24,18 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
     private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
 
     @Override
-    public List<StepDraft> planRebuild(DatacenterRebuildInput request) {
-        return request.sibling()
-                .map(sibling -> List.of(clearTaskStep(request.target()), operatorRebuildStep(request, sibling)))
-                .orElseGet(() -> List.of(managementApiRebuildStep(request)));
+    public List<StepDraft> planRebuild(DatacenterRebuildInput input) {
+        return input.sibling()
+                .map(sibling -> List.of(clearTaskStep(input.target()), operatorRebuildStep(input, sibling)))
+                .orElseGet(() -> List.of(managementApiRebuildStep(input)));
     }
 
-    private StepDraft managementApiRebuildStep(DatacenterRebuildInput request) {
-        int rackCount = findTargetDatacenter(request).racks().size();
+    private StepDraft managementApiRebuildStep(DatacenterRebuildInput input) {
+        int rackCount = findTargetDatacenter(input).racks().size();
         return draftRebuildStep(
-                        request,
+                        input,
                         "through the Management API",
-                        new RebuildPods(request.target(), request.source()),
+                        new RebuildPods(input.target(), input.source()),
                         rackCount)
                 .withReason(
                         "The inventory asks for a standard rebuild. One rack after the other, each pod copies its ranges"
@@ -51,34 +51,34 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
                 .undoneBy(clearTask, "With its order the operator would give the keyspaces their new replicas back.");
     }
 
-    private StepDraft operatorRebuildStep(DatacenterRebuildInput request, String sibling) {
-        Step step = new RebuildByOperator(request.target(), sibling, request.replicas());
+    private StepDraft operatorRebuildStep(DatacenterRebuildInput input, String sibling) {
+        Step step = new RebuildByOperator(input.target(), sibling, input.replicas());
         return draftRebuildStep(
-                        request,
+                        input,
                         "from " + sibling + " by its operator",
                         step,
-                        findTargetDatacenter(request).nodeCount())
+                        findTargetDatacenter(input).nodeCount())
                 .withReason("The operator rebuilds one pod after the other, and calls the rebuild finished even if each of"
                         + " them has failed. Convoy reads the result of every pod from the task.");
     }
 
-    private static StepDraft draftRebuildStep(DatacenterRebuildInput request, String methodDescription, Step step, int sequentialBatches) {
-        String target = request.target();
+    private static StepDraft draftRebuildStep(DatacenterRebuildInput input, String methodDescription, Step step, int sequentialBatches) {
+        String target = input.target();
         return StepDraft.of(
                         PHASE,
                         "rebuild-" + target,
                         "Rebuild " + target + " " + methodDescription,
                         step,
-                        request.expected().multipliedBy(sequentialBatches))
+                        input.expected().multipliedBy(sequentialBatches))
                 .undoneBy(
                         new DeliverHints(target),
                         "The new nodes deliver their hints before the rollback deletes their copies.");
     }
 
-    private Datacenter findTargetDatacenter(DatacenterRebuildInput request) {
+    private Datacenter findTargetDatacenter(DatacenterRebuildInput input) {
         return migration.targetDatacenters().stream()
                 .map(TargetDatacenter::datacenter)
-                .filter(datacenter -> datacenter.name().equals(request.target()))
+                .filter(datacenter -> datacenter.name().equals(input.target()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -56,7 +56,7 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
                 .map(message -> "; it says: " + message)
                 .orElse("");
         return Outcome.waiting(
-                "k8ssandra-operator has not made the task " + request.taskName() + " yet" + error, POLL_INTERVAL);
+                "k8ssandra-operator has not created the task " + request.taskName() + " yet" + error, POLL_INTERVAL);
     }
 
     private static Outcome followTask(

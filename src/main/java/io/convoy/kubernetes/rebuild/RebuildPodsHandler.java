@@ -88,7 +88,7 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
             }
         }
         int completedCount = pods.size() - unfinishedPods.size();
-        String detail = completedCount + " of " + pods.size() + " pods are rebuilt; rack " + rack + " is at work";
+        String detail = completedCount + " of " + pods.size() + " pods are rebuilt; rack " + rack + " is rebuilding";
         return new Outcome.Waiting(Progress.of(detail, (double) completedCount / pods.size(), List.of()), POLL_INTERVAL);
     }
 

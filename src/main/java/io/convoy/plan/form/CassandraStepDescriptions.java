@@ -53,20 +53,20 @@ final class CassandraStepDescriptions {
             new StepDescription<>(
                     EnsureSuperuser.class,
                     s -> "The superuser " + code(s.role()) + " exists; its password is in " + code(s.password()) + ".",
-                    s -> "CREATE ROLE IF NOT EXISTS " + quoted(s.role())
+                    s -> "CREATE ROLE IF NOT EXISTS " + quoteIdentifier(s.role())
                             + " WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     DropSuperuser.class,
                     s -> "The role " + code(s.role()) + " no longer exists.",
-                    s -> "DROP ROLE IF EXISTS " + quoted(s.role()),
+                    s -> "DROP ROLE IF EXISTS " + quoteIdentifier(s.role()),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     JoinDatacenter.class,
                     s -> "Every node of " + code(s.datacenter()) + " is up and normal in its rack ("
-                            + counted(s.nodesPerRack()) + "), and all nodes agree on one schema.",
+                            + describeNodesPerRack(s.nodesPerRack()) + "), and all nodes agree on one schema.",
                     s -> "nodetool status; nodetool describecluster",
                     new ClientImpact(
                             "Drivers learn about the new nodes. A driver with a local datacenter sends them no request. One without, such as gocql by default, does: change it first."),
@@ -174,7 +174,7 @@ final class CassandraStepDescriptions {
                     SetReplication.class,
                     s -> code(s.keyspace()) + " is replicated as " + code(s.replication())
                             + ", and all nodes agree on it.",
-                    s -> "ALTER KEYSPACE " + quoted(s.keyspace()) + " WITH replication = " + cql(s.replication()),
+                    s -> "ALTER KEYSPACE " + quoteIdentifier(s.keyspace()) + " WITH replication = " + toCqlMap(s.replication()),
                     new ClientImpact(
                             "Once a keyspace is in both datacenters, every write is sent to both. LOCAL_ONE and LOCAL_QUORUM wait"
                                     + " for the local datacenter only; the only effect is the load of one more copy per write."),
@@ -184,19 +184,19 @@ final class CassandraStepDescriptions {
                     RepairKeyspace.class,
                     s -> "The replicas of " + code(s.keyspace()) + " in " + codes(s.datacenters())
                             + " agree with each other.",
-                    s -> "nodetool repair --full" + in(s.datacenters()) + " -- " + s.keyspace(),
+                    s -> "nodetool repair --full" + inDcOptions(s.datacenters()) + " -- " + s.keyspace(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     RepairViews.class,
                     s -> "The replicas of the materialized views of " + code(s.keyspace()) + " in "
                             + codes(s.datacenters()) + " agree with each other.",
-                    s -> "nodetool repair --full" + in(s.datacenters()) + " -- " + s.keyspace() + " VIEW",
+                    s -> "nodetool repair --full" + inDcOptions(s.datacenters()) + " -- " + s.keyspace() + " VIEW",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     CheckFiles.class,
-                    s -> "No data file of " + keyspaces(s.keyspaces()) + " is damaged on any node of "
+                    s -> "No data file of " + describeKeyspaces(s.keyspaces()) + " is damaged on any node of "
                             + code(s.datacenter()) + ".",
                     s -> "nodetool verify --force " + String.join("; nodetool verify --force ", s.keyspaces())
                             + ", on every node of " + s.datacenter(),
@@ -205,9 +205,9 @@ final class CassandraStepDescriptions {
                     new ResidualRisk("Tables without compression whose files were written with the damage in them.")),
             new StepDescription<>(
                     FinishTransactions.class,
-                    s -> "No lightweight transaction of " + keyspaces(s.keyspaces()) + " is left half done in "
+                    s -> "No lightweight transaction of " + describeKeyspaces(s.keyspaces()) + " is left half done in "
                             + codes(s.datacenters()) + ".",
-                    s -> "nodetool repair --paxos-only" + in(s.datacenters()) + " -- KEYSPACE",
+                    s -> "nodetool repair --paxos-only" + inDcOptions(s.datacenters()) + " -- KEYSPACE",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -247,7 +247,7 @@ final class CassandraStepDescriptions {
             new StepDescription<>(
                     RebuildDatacenter.class,
                     s -> "Every node of " + code(s.datacenter()) + " has copied every range that it owns of "
-                            + keyspaces(s.keyspaces()) + " from " + code(s.source()) + ", at most " + s.concurrency()
+                            + describeKeyspaces(s.keyspaces()) + " from " + code(s.source()) + ", at most " + s.concurrency()
                             + " at a time"
                             + s.bytesPerSecond()
                                     .map(rate -> ", with " + new ByteSize(rate) + " a second from each source node")
@@ -272,13 +272,13 @@ final class CassandraStepDescriptions {
                             + " as in " + code(s.source())
                             + (s.standstill().orElse(false) ? "" : ", materialized views included")
                             + s.percent()
-                                    .map(CassandraStepDescriptions::samples)
+                                    .map(CassandraStepDescriptions::describeSamples)
                                     .orElse("")
                             + (s.again().orElse(false)
                                     ? ". Only ranges with a replica that may have missed a write since the last comparison"
                                             + " are compared."
                                     : "."),
-                    s -> "nodetool repair --full --preview" + in(List.of(s.source(), s.datacenter())) + " -- KEYSPACE",
+                    s -> "nodetool repair --full --preview" + inDcOptions(List.of(s.source(), s.datacenter())) + " -- KEYSPACE",
                     new ClientImpact("Every node reads its data once to build Merkle trees, as for a repair."),
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -291,35 +291,35 @@ final class CassandraStepDescriptions {
 
     private CassandraStepDescriptions() {}
 
-    private static String keyspaces(List<String> keyspaces) {
+    private static String describeKeyspaces(List<String> keyspaces) {
         return keyspaces.isEmpty() ? "all keyspaces" : codes(keyspaces);
     }
 
-    /** How much of which keyspaces. */
-    private static String samples(Map<String, Integer> percent) {
-        return percent.entrySet().stream()
+    /** Returns a clause that names the compared percentage of each keyspace that is only sampled. */
+    private static String describeSamples(Map<String, Integer> percentByKeyspace) {
+        return percentByKeyspace.entrySet().stream()
                 .map(keyspace -> keyspace.getValue() + " % of " + code(keyspace.getKey()))
                 .collect(Collectors.joining(", ", "; only samples are compared of some: ", ""));
     }
 
-    private static String counted(Map<String, Integer> perRack) {
-        List<String> racks = perRack.entrySet().stream()
+    private static String describeNodesPerRack(Map<String, Integer> nodesPerRack) {
+        List<String> racks = nodesPerRack.entrySet().stream()
                 .map(rack -> rack.getValue() + " in " + code(rack.getKey()))
                 .toList();
         return String.join(", ", racks);
     }
 
-    private static String quoted(String name) {
+    private static String quoteIdentifier(String name) {
         return name.matches("[a-z][a-z0-9_]*") ? name : '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    private static String cql(Replication replication) {
+    private static String toCqlMap(Replication replication) {
         return replication.factors().entrySet().stream()
                 .map(factor -> ", '" + factor.getKey() + "': " + factor.getValue())
                 .collect(Collectors.joining("", "{'class': '" + replication.strategy() + "'", "}"));
     }
 
-    private static String in(List<String> datacenters) {
+    private static String inDcOptions(List<String> datacenters) {
         return datacenters.stream().map(name -> " --in-dc " + name).collect(Collectors.joining());
     }
 }

@@ -47,11 +47,11 @@ final class GeneralStepDescriptions {
                                     + " datacenters: keep your backups.")),
             new StepDescription<>(
                     ProvisionNodes.class,
-                    s -> names(s.nodes()) + " run " + s.software() + " " + s.version() + " in " + code(s.datacenter())
+                    s -> describeNodes(s.nodes()) + " run " + s.software() + " " + s.version() + " in " + code(s.datacenter())
                             + ", with " + settings(s.settings()) + "."
                             + s.nodeSettings().orElse(Map.of()).entrySet().stream()
-                                    .map(own ->
-                                            " " + code(own.getKey()) + " also has " + settings(own.getValue()) + ".")
+                                    .map(nodeSettings ->
+                                            " " + code(nodeSettings.getKey()) + " also has " + settings(nodeSettings.getValue()) + ".")
                                     .collect(Collectors.joining()),
                     noCommand(),
                     ClientImpact.NONE,
@@ -65,14 +65,14 @@ final class GeneralStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     RetireNodes.class,
-                    s -> names(s.nodes()) + " of " + code(s.datacenter()) + " are deleted, with their data.",
+                    s -> describeNodes(s.nodes()) + " of " + code(s.datacenter()) + " are deleted, with their data.",
                     noCommand(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE));
 
     private GeneralStepDescriptions() {}
 
-    private static String names(List<PlannedNode> nodes) {
+    private static String describeNodes(List<PlannedNode> nodes) {
         return codes(nodes.stream()
                 .map(node -> Stream.of(Optional.of(node.name()), node.address(), node.nodeSize())
                         .flatMap(Optional::stream)

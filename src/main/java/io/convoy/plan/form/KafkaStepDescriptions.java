@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
 /** Describes the steps on one Kafka cluster. */
 final class KafkaStepDescriptions {
 
-    private static final String KAFKA = " --bootstrap-server $BROKERS ";
+    private static final String BOOTSTRAP_OPTION = " --bootstrap-server $BROKERS ";
 
     static final List<StepDescription<?>> ALL = List.of(
             new StepDescription<>(
                     CheckPartitions.class,
-                    s -> "Every partition on " + numbered(s.source())
+                    s -> "Every partition on " + describeBrokerIds(s.source())
                             + " has a leader and enough in-sync replicas, and no" + " reassignment is in progress.",
-                    s -> "kafka-topics.sh" + KAFKA + "--describe --under-replicated-partitions",
+                    s -> "kafka-topics.sh" + BOOTSTRAP_OPTION + "--describe --under-replicated-partitions",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -39,7 +39,7 @@ final class KafkaStepDescriptions {
                     s -> "The brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
                             + " are up, each in its planned rack, and their effective settings match those of the old"
                             + " brokers and of this plan.",
-                    s -> "kafka-configs.sh" + KAFKA
+                    s -> "kafka-configs.sh" + BOOTSTRAP_OPTION
                             + "--describe --all --entity-type brokers --entity-name N, for an old broker and each new one",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
@@ -49,25 +49,25 @@ final class KafkaStepDescriptions {
                             + " are no longer registered.",
                     s -> s.zookeeper().orElse(false)
                             ? "zookeeper-shell.sh HOST:PORT/CHROOT ls /brokers/ids; a broker's entry disappears when it stops"
-                            : "kafka-cluster.sh unregister" + KAFKA + "--id N, for each of "
-                                    + numbers(s.brokers().stream()
+                            : "kafka-cluster.sh unregister" + BOOTSTRAP_OPTION + "--id N, for each of "
+                                    + joinIds(s.brokers().stream()
                                             .map(broker -> broker.id())
                                             .toList()),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     MovePartitions.class,
-                    s -> "Every replica of every partition is on " + numbered(s.destination()) + " and none on "
-                            + numbered(s.source())
+                    s -> "Every replica of every partition is on " + describeBrokerIds(s.destination()) + " and none on "
+                            + describeBrokerIds(s.source())
                             + ", all in sync. Each broker copies up to " + s.batch() + " partitions at a time; "
                             + (s.crossesOnce()
                                     ? "each partition crosses the link once."
                                     : "each replica is copied on its own.")
                             + s.throttleBytesPerSecond()
-                                    .map(KafkaStepDescriptions::throttle)
+                                    .map(KafkaStepDescriptions::describeThrottle)
                                     .orElse(""),
-                    s -> "kafka-reassign-partitions.sh" + KAFKA + "--generate --topics-to-move-json-file topics.json"
-                            + " --broker-list " + numbers(s.destination())
+                    s -> "kafka-reassign-partitions.sh" + BOOTSTRAP_OPTION + "--generate --topics-to-move-json-file topics.json"
+                            + " --broker-list " + joinIds(s.destination())
                             + "; then --execute --reassignment-json-file plan.json"
                             + s.throttleBytesPerSecond()
                                     .map(rate -> " --throttle " + rate)
@@ -85,8 +85,8 @@ final class KafkaStepDescriptions {
                     s -> "The offset ranges and in-sync replicas of the topics and the committed offsets of the groups"
                             + (s.datacenters().isEmpty() ? "" : " in " + codes(s.datacenters()))
                             + (s.baseline() ? " are recorded." : " are recorded next to those from before the move."),
-                    s -> "kafka-get-offsets.sh" + KAFKA
-                            + "--time earliest, then --time latest; kafka-consumer-groups.sh" + KAFKA
+                    s -> "kafka-get-offsets.sh" + BOOTSTRAP_OPTION
+                            + "--time earliest, then --time latest; kafka-consumer-groups.sh" + BOOTSTRAP_OPTION
                             + "--describe --all-groups",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
@@ -96,7 +96,7 @@ final class KafkaStepDescriptions {
                             ? "Brokers count requests per client id. This needs a client quota: Convoy sets one for its"
                                     + " own client id only, so high that it is never reached."
                             : "Convoy's client quota is removed.",
-                    s -> "kafka-configs.sh" + KAFKA + "--alter --entity-type clients --entity-name convoy --"
+                    s -> "kafka-configs.sh" + BOOTSTRAP_OPTION + "--alter --entity-type clients --entity-name convoy --"
                             + (s.named()
                                     ? "add-config request_percentage=1000000"
                                     : "delete-config request_percentage"),
@@ -118,31 +118,34 @@ final class KafkaStepDescriptions {
             new StepDescription<>(
                     UpgradeQuorum.class,
                     s -> "The quorum is dynamic (`kraft.version` 1): its voters can be changed while it runs.",
-                    s -> "kafka-features.sh" + KAFKA + "upgrade --feature kraft.version=1",
+                    s -> "kafka-features.sh" + BOOTSTRAP_OPTION + "upgrade --feature kraft.version=1",
                     ClientImpact.NONE,
                     new ResidualRisk(
                             "Going back to a static quorum: Kafka does not support it, and a rollback does not need it.")),
             new StepDescription<>(
                     MoveControllers.class,
                     s -> "The quorum's voters are exactly the controllers " + s.voters() + ".",
-                    s -> "kafka-metadata-quorum.sh" + KAFKA + "add-controller | remove-controller",
+                    s -> "kafka-metadata-quorum.sh" + BOOTSTRAP_OPTION + "add-controller | remove-controller",
                     ClientImpact.NONE,
                     ResidualRisk.NONE));
 
     private KafkaStepDescriptions() {}
 
-    private static String throttle(long bytesPerSecond) {
+    private static String describeThrottle(long bytesPerSecond) {
         return " No broker sends or receives more than "
                 + new ByteSize(bytesPerSecond) + " a second between the two sides, unless clients write as fast. The"
                 + " throttle is removed at the end.";
     }
 
-    /** A sketch does not know the numbers of brokers that run already. */
-    private static String numbered(List<Integer> brokers) {
-        return brokers.isEmpty() ? "the current brokers" : "brokers " + brokers;
+    /**
+     * Names the brokers by id. The list is empty in a plan that was made from the inventory alone, which does not have
+     * the ids of running brokers.
+     */
+    private static String describeBrokerIds(List<Integer> brokerIds) {
+        return brokerIds.isEmpty() ? "the current brokers" : "brokers " + brokerIds;
     }
 
-    private static String numbers(List<Integer> ids) {
+    private static String joinIds(List<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /** Describes the steps between two Kubernetes clusters. */
 final class KubernetesStepDescriptions {
 
-    private static final String ANNOTATION = "cassandra.datastax.com/delete-pvc";
+    private static final String DELETE_VOLUMES_ANNOTATION = "cassandra.datastax.com/delete-pvc";
 
     static final List<StepDescription<?>> ALL = List.of(
             new StepDescription<>(
@@ -49,13 +49,13 @@ final class KubernetesStepDescriptions {
                             ? "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes stay."
                             : "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes go, as before.",
                     s -> "kubectl $OLD annotate cassandradatacenters " + String.join(" ", s.datacenters()) + " "
-                            + ANNOTATION + (s.kept() ? "=false --overwrite" : "-"),
+                            + DELETE_VOLUMES_ANNOTATION + (s.kept() ? "=false --overwrite" : "-"),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     PauseOperators.class,
-                    s -> "The operators " + operators(s.operators()) + " are scaled to zero.",
-                    s -> scale(s.operators(), "0"),
+                    s -> "The operators " + describeOperators(s.operators()) + " are scaled to zero.",
+                    s -> scaleCommands(s.operators(), "0"),
                     new ClientImpact(
                             "Nothing: the nodes run on. Until the operators are back, nobody restarts a failed node, and changes"
                                     + " of K8ssandra resources there are refused or have no effect."),
@@ -63,9 +63,9 @@ final class KubernetesStepDescriptions {
                             "Failed nodes on the old side: watch them yourself until the operators are back.")),
             new StepDescription<>(
                     ResumeOperators.class,
-                    s -> "The operators " + operators(s.operators())
+                    s -> "The operators " + describeOperators(s.operators())
                             + " run again with as many replicas as before, unless another run still needs them paused.",
-                    s -> scale(s.operators(), "N"),
+                    s -> scaleCommands(s.operators(), "N"),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -84,7 +84,7 @@ final class KubernetesStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     ApplyCluster.class,
-                    s -> "The K8ssandraCluster " + code(name(s))
+                    s -> "The K8ssandraCluster " + code(clusterNameOf(s))
                             + " exists on the new side, and all of its nodes are ready."
                             + (s.changes().isEmpty()
                                     ? " Its `spec` is that of the old one."
@@ -188,17 +188,17 @@ final class KubernetesStepDescriptions {
 
     private KubernetesStepDescriptions() {}
 
-    private static Object name(ApplyCluster step) {
+    private static Object clusterNameOf(ApplyCluster step) {
         return step.manifest().get("metadata") instanceof java.util.Map<?, ?> metadata
                 ? String.valueOf(metadata.get("name"))
                 : "of the manifest";
     }
 
-    private static String operators(List<Operator> operators) {
+    private static String describeOperators(List<Operator> operators) {
         return codes(operators.stream().map(Operator::toString).toList());
     }
 
-    private static String scale(List<Operator> operators, String replicas) {
+    private static String scaleCommands(List<Operator> operators, String replicas) {
         return operators.stream()
                 .map(operator -> "kubectl $OLD --namespace " + operator.namespace() + " scale deployment "
                         + operator.deployment() + " --replicas " + replicas)

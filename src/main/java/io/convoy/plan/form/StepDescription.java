@@ -4,13 +4,15 @@ import io.convoy.plan.model.Step;
 import java.util.function.Function;
 
 /**
- * Everything that a plan tells its reviewer about one kind of step. Every part is required, so that an omission is a decision.
+ * The texts that describe one kind of step to a plan's reviewer. Every part is required, so that none can be omitted by
+ * accident.
  *
- * <p>In commands, {@code $BROKERS} stands for the cluster's bootstrap servers, {@code $dc_old} for those of one datacenter where there
- * are two clusters, and {@code $OLD} and {@code $NEW} for {@code --context … --namespace …} of the two Kubernetes clusters.
+ * <p>In commands, {@code $BROKERS} stands for the cluster's bootstrap servers, {@code $dc_old} for those of one
+ * datacenter where there are two clusters, and {@code $OLD} and {@code $NEW} for {@code --context … --namespace …} of
+ * the two Kubernetes clusters.
  *
- * @param result the state that the step brings about, as a sentence
- * @param manualCommand what an operator types to reach that state without Convoy, or {@link #noCommand()}
+ * @param result the state that the step establishes, as a sentence
+ * @param manualCommand the command with which an operator reaches that state without Convoy, or {@link #noCommand()}
  */
 record StepDescription<S extends Step>(
         Class<S> kind,
@@ -19,17 +21,20 @@ record StepDescription<S extends Step>(
         ClientImpact clientImpact,
         ResidualRisk residualRisk) {
 
-    /** What clients notice of the step. */
+    /** The effect of the step that clients notice. */
     record ClientImpact(String text) {
         static final ClientImpact NONE = new ClientImpact("");
     }
 
-    /** What the step cannot protect against. */
+    /** A risk that the step cannot protect against. */
     record ResidualRisk(String text) {
         static final ResidualRisk NONE = new ResidualRisk("");
     }
 
-    /** Marks a step that only a person, a provisioner or Convoy itself can take. */
+    /**
+     * Returns the {@code manualCommand} of a step that has no equivalent command, because an operator, a provisioner or
+     * Convoy itself performs it.
+     */
     static <S extends Step> Function<S, String> noCommand() {
         return step -> "";
     }

@@ -4,7 +4,7 @@ import io.convoy.plan.model.PlannedBroker;
 import java.util.List;
 import java.util.Map;
 
-/** Formats the values that descriptions of several families of steps mention. */
+/** Formats names, brokers and settings as Markdown code spans for the step descriptions. */
 final class StepPhrases {
 
     private StepPhrases() {}

@@ -32,7 +32,7 @@ final class TwoClusterStepDescriptions {
                             + " form a separate cluster, " + code(s.clusterId())
                             + ", each in its rack, and their effective settings"
                             + " match those of the source and of this plan.",
-                    s -> "kafka-cluster.sh cluster-id" + at(s.datacenter()),
+                    s -> "kafka-cluster.sh cluster-id" + bootstrapOption(s.datacenter()),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -46,7 +46,7 @@ final class TwoClusterStepDescriptions {
                                                     .map(prefix -> ", named " + code(prefix + "…") + ",")
                                                     .orElse("") + " have " + code(settings.toString()) + ".")
                                     .orElse("."),
-                    s -> "kafka-topics.sh" + at(s.source()) + " --describe; kafka-topics.sh" + at(s.destination())
+                    s -> "kafka-topics.sh" + bootstrapOption(s.source()) + " --describe; kafka-topics.sh" + bootstrapOption(s.destination())
                             + " --create --topic NAME --partitions N --replication-factor N, for each topic",
                     ClientImpact.NONE,
                     new ResidualRisk("The settings of the brokers themselves.")),
@@ -61,7 +61,7 @@ final class TwoClusterStepDescriptions {
                     DropTopics.class,
                     s -> "No topic of " + code(s.source()) + " is in " + code(s.destination())
                             + "; their records had been read, or an override had named them as lost.",
-                    s -> "kafka-topics.sh" + at(s.destination()) + " --delete --topic NAME, for each topic of "
+                    s -> "kafka-topics.sh" + bootstrapOption(s.destination()) + " --delete --topic NAME, for each topic of "
                             + s.source(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
@@ -69,7 +69,7 @@ final class TwoClusterStepDescriptions {
                     ReadBoth.class,
                     s -> "Every consumer group with members in " + code(s.source()) + " has members in "
                             + code(s.destination()) + " that read the same topics.",
-                    s -> members(s.source()) + "; " + members(s.destination()),
+                    s -> listMembersCommand(s.source()) + "; " + listMembersCommand(s.destination()),
                     new ClientImpact("Consumers read from two clusters for a while, with a group in each."),
                     new ResidualRisk(
                             "Consumers that do not commit offsets to Kafka: Convoy cannot see how far they have read.")),
@@ -77,7 +77,7 @@ final class TwoClusterStepDescriptions {
                     AwaitQuiet.class,
                     s -> "No record was written to " + code(s.datacenter()) + " between two checks, "
                             + DurationText.format(s.apart()) + " apart.",
-                    s -> "kafka-get-offsets.sh" + at(s.datacenter()) + ", twice: the offsets stay the same",
+                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.datacenter()) + ", twice: the offsets stay the same",
                     ClientImpact.NONE,
                     new ResidualRisk(
                             "A producer that is idle for longer than the time between the checks and then writes to the old"
@@ -94,14 +94,14 @@ final class TwoClusterStepDescriptions {
                     s -> "Every consumer group of " + code(s.datacenter())
                             + " has committed the end offset of every partition that it reads, and nothing is written"
                             + " there any more.",
-                    s -> groups(s.datacenter()) + ", until every LAG is 0",
+                    s -> listGroupsCommand(s.datacenter()) + ", until every LAG is 0",
                     new ClientImpact(
                             "Records of one key written before and after the switch may be processed out of order."),
                     ResidualRisk.NONE),
             new StepDescription<>(
                     LeaveGroups.class,
                     s -> "No consumer group has a live member in " + code(s.datacenter()) + ".",
-                    s -> members(s.datacenter()) + ": there is none",
+                    s -> listMembersCommand(s.datacenter()) + ": there is none",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -111,7 +111,7 @@ final class TwoClusterStepDescriptions {
                             + (s.behind() == 0
                                     ? ", up to the last record."
                                     : ", except for at most " + s.behind() + " records."),
-                    s -> "kafka-get-offsets.sh" + at(s.source()) + "; kafka-get-offsets.sh" + at(s.destination()),
+                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.source()) + "; kafka-get-offsets.sh" + bootstrapOption(s.destination()),
                     new ClientImpact("The source brokers send all their data once."),
                     new ResidualRisk("Transactions: their records arrive one by one.")),
             new StepDescription<>(
@@ -121,7 +121,7 @@ final class TwoClusterStepDescriptions {
                             + (s.apart().isZero()
                                     ? "."
                                     : ", unchanged between two checks " + DurationText.format(s.apart()) + " apart."),
-                    s -> groups(s.source()) + "; " + groups(s.destination()),
+                    s -> listGroupsCommand(s.source()) + "; " + listGroupsCommand(s.destination()),
                     new ClientImpact(
                             "Consumers are stopped from here until they start in the new cluster, for at least a minute."),
                     new ResidualRisk(
@@ -131,21 +131,21 @@ final class TwoClusterStepDescriptions {
                     ReadThere.class,
                     s -> "The groups " + codes(s.groups()) + " read from " + code(s.destination())
                             + " the topics that they read from " + code(s.source()) + ".",
-                    s -> members(s.destination()),
+                    s -> listMembersCommand(s.destination()),
                     ClientImpact.NONE,
                     ResidualRisk.NONE));
 
     private TwoClusterStepDescriptions() {}
 
-    private static String members(String datacenter) {
-        return groups(datacenter) + " --members";
+    private static String listMembersCommand(String datacenter) {
+        return listGroupsCommand(datacenter) + " --members";
     }
 
-    private static String groups(String datacenter) {
-        return "kafka-consumer-groups.sh" + at(datacenter) + " --describe --all-groups";
+    private static String listGroupsCommand(String datacenter) {
+        return "kafka-consumer-groups.sh" + bootstrapOption(datacenter) + " --describe --all-groups";
     }
 
-    private static String at(String datacenter) {
+    private static String bootstrapOption(String datacenter) {
         return " --bootstrap-server $" + datacenter;
     }
 }

@@ -23,19 +23,19 @@ final class ZooKeeperStepDescriptions {
     static final List<StepDescription<?>> ALL = List.of(
             new StepDescription<>(
                     JoinObservers.class,
-                    s -> "The ZooKeeper servers " + servers(s.servers()) + " of " + code(s.datacenter())
+                    s -> "The ZooKeeper servers " + describeServers(s.servers()) + " of " + code(s.datacenter())
                             + " are observers of the ensemble of " + codes(s.voters())
                             + " and have caught up with it. Their effective settings match the plan.",
-                    s -> modes(s.servers()) + ": Mode: observer",
+                    s -> showModeCommands(s.servers()) + ": Mode: observer",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     ForkMetadata.class,
-                    s -> "The ZooKeeper servers " + servers(s.servers()) + " form a separate ensemble, with "
+                    s -> "The ZooKeeper servers " + describeServers(s.servers()) + " form a separate ensemble, with "
                             + settings(s.settings()) + ", and the brokers " + s.brokers() + " use "
                             + code(s.connect())
                             + ".",
-                    ZooKeeperStepDescriptions::fork,
+                    ZooKeeperStepDescriptions::describeManualFork,
                     new ClientImpact(
                             "Brokers lose ZooKeeper for some seconds, less than their session timeout: no partition changes its"
                                     + " leader and clients notice nothing. Topics cannot be created during these seconds."),
@@ -43,18 +43,18 @@ final class ZooKeeperStepDescriptions {
                             "A broker that fails during these seconds: its partitions get new leaders only when ZooKeeper is back.")),
             new StepDescription<>(
                     CleanMetadata.class,
-                    s -> "The ZooKeeper servers " + servers(s.servers()) + " hold only the data under "
+                    s -> "The ZooKeeper servers " + describeServers(s.servers()) + " hold only the data under "
                             + code(s.chroot()) + "; the data of " + codes(s.others()) + " is unchanged.",
-                    s -> "zookeeper-shell.sh " + first(s.servers()) + " deleteall PATH, for each path outside "
+                    s -> "zookeeper-shell.sh " + firstEndpoint(s.servers()) + " deleteall PATH, for each path outside "
                             + s.chroot(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     PromoteMetadata.class,
-                    s -> "The ZooKeeper servers " + servers(s.servers()) + " vote in the ensemble, with "
-                            + settings(s.settings()) + ", and " + servers(s.leaving())
+                    s -> "The ZooKeeper servers " + describeServers(s.servers()) + " vote in the ensemble, with "
+                            + settings(s.settings()) + ", and " + describeServers(s.leaving())
                             + " no longer do; the brokers " + s.brokers() + " use " + code(s.connect()) + ".",
-                    s -> "zookeeper-shell.sh " + first(s.servers())
+                    s -> "zookeeper-shell.sh " + firstEndpoint(s.servers())
                             + " reconfig -add 'server.N=…:participant;…' | -remove "
                             + s.leaving().stream()
                                     .map(server -> String.valueOf(server.id()))
@@ -67,21 +67,21 @@ final class ZooKeeperStepDescriptions {
                                     + " link is back.")),
             new StepDescription<>(
                     LeaveServers.class,
-                    s -> "None of the ZooKeeper servers " + servers(s.leaving()) + " answers, and only "
-                            + servers(s.servers()) + " follow the leader of the ensemble.",
-                    s -> modes(s.leaving()) + ": no answer",
+                    s -> "None of the ZooKeeper servers " + describeServers(s.leaving()) + " answers, and only "
+                            + describeServers(s.servers()) + " follow the leader of the ensemble.",
+                    s -> showModeCommands(s.leaving()) + ": no answer",
                     ClientImpact.NONE,
                     ResidualRisk.NONE));
 
     private ZooKeeperStepDescriptions() {}
 
-    private static String servers(List<PlannedServer> servers) {
+    private static String describeServers(List<PlannedServer> servers) {
         return codes(servers.stream()
                 .map(server -> server.id() + " " + server.endpoint())
                 .toList());
     }
 
-    private static String fork(ForkMetadata step) {
+    private static String describeManualFork(ForkMetadata step) {
         List<String> names = step.servers().stream().map(PlannedServer::node).toList();
         int majority = Math.min(names.size(), names.size() / 2 + 1);
         List<String> actions = new ArrayList<>();
@@ -102,13 +102,13 @@ final class ZooKeeperStepDescriptions {
         }
     }
 
-    private static String modes(List<PlannedServer> servers) {
+    private static String showModeCommands(List<PlannedServer> servers) {
         return servers.stream()
                 .map(server -> "echo srvr | nc " + server.endpoint().replace(':', ' '))
                 .collect(Collectors.joining("; "));
     }
 
-    private static String first(List<PlannedServer> servers) {
+    private static String firstEndpoint(List<PlannedServer> servers) {
         return servers.isEmpty() ? "SERVER" : servers.get(0).endpoint();
     }
 }

@@ -100,7 +100,8 @@ public sealed interface KubernetesStep extends Step {
     record DetachCluster(String name) implements KubernetesStep {}
 
     /**
-     * Marks the old K8ssandraCluster for deletion and stops its nodes, after all of them have left the ring.
+     * Marks the old K8ssandraCluster for deletion, after all of its nodes have left the ring. Its operators remove the
+     * nodes when they resume.
      *
      * @param nodes all nodes of the cluster, by Cassandra datacenter name
      */

@@ -17,14 +17,14 @@ import java.util.Optional;
 
 /**
  * Plans migrations of simulated clusters, for demonstrations and program rehearsals. Each step only waits. The label
- * {@value #LABEL} sets the total duration, for example {@code PT30S}. The label {@value #GATE} adds a gate that asks an
- * operator its question before the data is copied.
+ * {@code pretend} sets the total duration, for example {@code PT30S}. The label {@code pretend-gate} adds a gate that
+ * asks an operator its question before the data is copied.
  */
 @Singleton
 final class PretendPlanner implements Planner {
 
-    static final String LABEL = "pretend";
-    static final String GATE = "pretend-gate";
+    static final String DURATION_LABEL = "pretend";
+    static final String GATE_LABEL = "pretend-gate";
 
     private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
 
@@ -42,7 +42,7 @@ final class PretendPlanner implements Planner {
                 pretendStep("rebuild", "copying the data", totalDuration, 50),
                 pretendStep("verification", "comparing both sides", totalDuration, 20),
                 pretendStep("retirement", "retiring the old nodes", totalDuration, 10)));
-        Optional.ofNullable(cluster.labels().get(GATE)).ifPresent(question -> drafts.add(1, gateStep(question)));
+        Optional.ofNullable(cluster.labels().get(GATE_LABEL)).ifPresent(question -> drafts.add(1, gateStep(question)));
         ChangePlan plan = new ChangePlan(
                 fleet,
                 cluster.name(),
@@ -74,7 +74,7 @@ final class PretendPlanner implements Planner {
 
     /** Returns the duration from the cluster's label, the default if the label is absent, or empty if it is invalid. */
     private static Optional<Duration> parseDuration(Cluster cluster) {
-        String labelValue = cluster.labels().getOrDefault(LABEL, DEFAULT_DURATION.toString());
+        String labelValue = cluster.labels().getOrDefault(DURATION_LABEL, DEFAULT_DURATION.toString());
         try {
             return Optional.of(DurationText.parse(labelValue)).filter(duration -> !duration.isNegative());
         } catch (IllegalArgumentException e) {
@@ -93,8 +93,8 @@ final class PretendPlanner implements Planner {
     private static Finding invalidDurationFinding(Cluster cluster) {
         return new Finding(
                 Finding.Severity.BLOCKER,
-                "label " + LABEL,
-                "'" + cluster.labels().get(LABEL) + "' is not a duration.",
+                "label " + DURATION_LABEL,
+                "'" + cluster.labels().get(DURATION_LABEL) + "' is not a duration.",
                 "Write one such as 30 s or PT30S.");
     }
 }

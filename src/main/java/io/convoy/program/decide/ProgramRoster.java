@@ -39,7 +39,7 @@ public final class ProgramRoster {
     public static ProgramRoster of(Program program, List<SchedulingSubject> fleet) {
         List<WaveAssigner.WaveAssignment> assignments = WaveAssigner.assignClusters(program, fleet);
         LimitSlotRegistry slotRegistry = new LimitSlotRegistry(program.limits().bounds(), program.durationModelOrDefault());
-        OpenTimesFactory calendars = new OpenTimesFactory(program.windows(), program.freezes());
+        OpenTimesFactory openTimesFactory = new OpenTimesFactory(program.windows(), program.freezes());
         List<List<Integer>> prerequisites = DependencyGraph.buildPrerequisites(program, assignments);
         List<ProgramMember> members = new ArrayList<>();
         for (int index = 0; index < assignments.size(); index++) {
@@ -51,7 +51,7 @@ public final class ProgramRoster {
                     assignments.get(index).indexInWave(),
                     prerequisites.get(index),
                     slotRegistry.sharesOf(subject),
-                    calendars.openTimesFor(subject)));
+                    openTimesFactory.openTimesFor(subject)));
         }
         return new ProgramRoster(program, members, slotRegistry.allSlots());
     }

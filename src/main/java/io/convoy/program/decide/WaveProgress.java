@@ -115,8 +115,8 @@ final class WaveProgress {
         return countsOf(wave.name()).failed;
     }
 
-    private static WithholdReason tooManyFailures(ClusterTally waveCounts, String scopeName) {
-        return new WithholdReason.TooManyFailures(waveCounts.failed + " of " + waveCounts.clusters + " clusters of " + scopeName
+    private static WithholdReason tooManyFailures(ClusterTally tally, String scopeName) {
+        return new WithholdReason.TooManyFailures(tally.failed + " of " + tally.clusters + " clusters of " + scopeName
                 + " have failed, more than the failure limit allows: check them, then resume the wave");
     }
 

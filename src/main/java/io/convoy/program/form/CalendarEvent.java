@@ -35,29 +35,29 @@ final class CalendarEvent {
 
     private final VEvent event;
     private final DateStart start;
-    private final CalendarTimeResolver times;
+    private final CalendarTimeResolver timeResolver;
     private final CalendarTimeResolver.LocalTimeConverter converter;
     private final ExcludedOccurrences overridden;
     private final ExcludedOccurrences excluded;
 
-    private CalendarEvent(VEvent event, DateStart start, CalendarTimeResolver times, ExcludedOccurrences overridden) {
+    private CalendarEvent(VEvent event, DateStart start, CalendarTimeResolver timeResolver, ExcludedOccurrences overridden) {
         this.event = event;
         this.start = start;
-        this.times = times;
-        this.converter = times.converterFor(start, start.getValue());
+        this.timeResolver = timeResolver;
+        this.converter = timeResolver.converterFor(start, start.getValue());
         this.overridden = overridden;
-        this.excluded = new ExcludedOccurrences(times);
+        this.excluded = new ExcludedOccurrences(timeResolver);
         for (ExceptionDates dates : event.getExceptionDates()) {
             dates.getValues().forEach(date -> excluded.add(dates, date));
         }
     }
 
     /** Wraps an event, or returns empty if it has no start. */
-    static Optional<CalendarEvent> of(VEvent event, CalendarTimeResolver times, ExcludedOccurrences overridden) {
+    static Optional<CalendarEvent> of(VEvent event, CalendarTimeResolver timeResolver, ExcludedOccurrences overridden) {
         DateStart start = event.getDateStart();
         return start == null || start.getValue() == null
                 ? Optional.empty()
-                : Optional.of(new CalendarEvent(event, start, times, overridden));
+                : Optional.of(new CalendarEvent(event, start, timeResolver, overridden));
     }
 
     boolean isAllDay() {
@@ -119,12 +119,12 @@ final class CalendarEvent {
         if (!ruleEnd.hasTime() || isAllDay()) {
             return startTime.toLocalDate().isAfter(CalendarTimeResolver.toLocalDate(ruleEnd));
         }
-        return toInstant(startTime).isAfter(times.resolveInstant(start, ruleEnd));
+        return toInstant(startTime).isAfter(timeResolver.resolveInstant(start, ruleEnd));
     }
 
     private LocalDateTime toEventLocalTime(RecurrenceDates property, ICalDate date) {
         LocalDateTime localTime = CalendarTimeResolver.toLocalDateTime(date);
-        Instant instant = times.resolveInstant(property, date);
+        Instant instant = timeResolver.resolveInstant(property, date);
         // The date is usually in the event's zone. Otherwise it is shifted by the offset between the two zones.
         Duration offset = date.hasTime() ? Duration.between(toInstant(localTime), instant) : Duration.ZERO;
         return localTime.plus(offset);
@@ -166,7 +166,7 @@ final class CalendarEvent {
         DateEnd end = event.getDateEnd();
         if (end != null && end.getValue() != null) {
             Instant firstStart = toInstant(CalendarTimeResolver.toLocalDateTime(start.getValue()));
-            Duration length = Duration.between(firstStart, times.resolveInstant(end, end.getValue()));
+            Duration length = Duration.between(firstStart, timeResolver.resolveInstant(end, end.getValue()));
             if (length.isNegative()) {
                 throw Refusal.invalid(
                         "The calendar's event '" + summary() + "' ends before it begins, at " + firstStart

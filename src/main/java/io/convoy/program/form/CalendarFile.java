@@ -85,12 +85,12 @@ public final class CalendarFile {
      * Returns the events that are not cancelled. Each recurring event excludes the occurrences that were individually
      * moved or cancelled.
      */
-    private static Map<CalendarEvent, VEvent> findActiveEvents(ICalendar calendar, CalendarTimeResolver times) {
+    private static Map<CalendarEvent, VEvent> findActiveEvents(ICalendar calendar, CalendarTimeResolver timeResolver) {
         Map<String, ExcludedOccurrences> overriddenByUid = new HashMap<>();
         for (VEvent source : calendar.getEvents()) {
             RecurrenceId recurrenceId = source.getRecurrenceId();
             if (recurrenceId != null && recurrenceId.getValue() != null) {
-                overriddenByUid.computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences(times)).add(recurrenceId, recurrenceId.getValue());
+                overriddenByUid.computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences(timeResolver)).add(recurrenceId, recurrenceId.getValue());
             }
         }
         Map<CalendarEvent, VEvent> events = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ public final class CalendarFile {
         for (VEvent source : keepLatestVersions(calendar.getEvents())) {
             if (!allCancelled && !isCancelled(source)) {
                 ExcludedOccurrences overridden = source.getRecurrenceId() == null ? overriddenByUid.get(uidOf(source)) : null;
-                CalendarEvent.of(source, times, overridden == null ? new ExcludedOccurrences(times) : overridden)
+                CalendarEvent.of(source, timeResolver, overridden == null ? new ExcludedOccurrences(timeResolver) : overridden)
                         .ifPresent(event -> events.put(event, source));
             }
         }

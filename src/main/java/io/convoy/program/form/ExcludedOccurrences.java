@@ -12,17 +12,17 @@ import java.util.Set;
  */
 final class ExcludedOccurrences {
 
-    private final CalendarTimeResolver times;
+    private final CalendarTimeResolver timeResolver;
     private final Set<LocalDate> days = new HashSet<>();
     private final Set<Instant> instants = new HashSet<>();
 
-    ExcludedOccurrences(CalendarTimeResolver times) {
-        this.times = times;
+    ExcludedOccurrences(CalendarTimeResolver timeResolver) {
+        this.timeResolver = timeResolver;
     }
 
     void add(ICalProperty property, ICalDate date) {
         if (date.hasTime()) {
-            instants.add(times.resolveInstant(property, date));
+            instants.add(timeResolver.resolveInstant(property, date));
         } else {
             days.add(CalendarTimeResolver.toLocalDate(date));
         }

@@ -48,6 +48,6 @@ public final class JsonErrorTranslator {
      * classes.
      */
     public static String rewordComplexKeyError(String message) {
-        return message.replaceFirst("Expected a field name \\(Scalar.*", "a key is a word, not a list or a mapping");
+        return message.replaceFirst("Expected a field name \\(Scalar.*", "a key must be plain text, not a list or a mapping");
     }
 }

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 /** One line in the diff of two texts. */
 public record LineChange(Kind kind, String text) {
 
-    /** The comparison takes quadratic time at worst, and the server compares texts that callers send. */
+    /**
+     * The maximum number of lines that are diffed. A diff takes quadratic time at worst, and the server compares texts
+     * that callers send.
+     */
     private static final int MAX_COMPARED_LINES = 10_000;
 
     /** Whether a line is in both texts, only in the old one, or only in the new one. */
@@ -26,7 +29,10 @@ public record LineChange(Kind kind, String text) {
         return between(before.lines().toList(), after.lines().toList(), MAX_COMPARED_LINES);
     }
 
-    /** If more than {@code maxLines} lines lie between the first and the last difference, all of them count as changed. */
+    /**
+     * Returns the lines of both lists with their changes. If more than {@code maxLines} lines lie between the first and
+     * the last difference, all of them count as changed.
+     */
     public static List<LineChange> between(List<String> oldLines, List<String> newLines, int maxLines) {
         int minLength = Math.min(oldLines.size(), newLines.size());
         int commonPrefix = 0;

@@ -73,7 +73,7 @@ public final class ProgramSerializer {
     /** Rejects a program or calendar that is too long, because parsing needs far more memory than the text itself. */
     static void checkLength(String text) {
         if (text.length() > MAX_LENGTH) {
-            throw Refusal.tooLarge("This has " + text.length() + " letters, and at most " + MAX_LENGTH
+            throw Refusal.tooLarge("This has " + text.length() + " characters, and at most " + MAX_LENGTH
                     + " are read; nothing was changed");
         }
     }
@@ -170,7 +170,7 @@ public final class ProgramSerializer {
         try {
             return mapper.writeValueAsString(program);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A program is made of plain values only", e);
+            throw new IllegalStateException("The program cannot be serialised", e);
         }
     }
 

@@ -69,10 +69,13 @@ public record Selection(String pointer, String select, long clusters) {
         return problems;
     }
 
-    /** Lists the empty selections that the earlier program does not have in the same section, wherever they have moved within it. */
-    public static List<Problem> listNewlyEmpty(Program program, Program earlier, List<SchedulingSubject> fleet) {
+    /**
+     * Lists the selections that match no cluster, except those that the previous program already had. A selection that
+     * has only moved within its section is not new.
+     */
+    public static List<Problem> listNewlyEmpty(Program program, Program previousProgram, List<SchedulingSubject> fleet) {
         Set<String> accepted =
-                findEmptySelections(earlier, fleet).stream().map(Selection::withoutIndex).collect(Collectors.toSet());
+                findEmptySelections(previousProgram, fleet).stream().map(Selection::withoutIndex).collect(Collectors.toSet());
         return findEmptySelections(program, fleet).stream()
                 .filter(problem -> !accepted.contains(withoutIndex(problem)))
                 .toList();

@@ -33,7 +33,7 @@ final class ZoneNames {
             names.load(file);
             return names;
         } catch (IOException e) {
-            throw new UncheckedIOException("The names of time zones are packed with Convoy", e);
+            throw new UncheckedIOException("The bundled windows-zones.properties cannot be read", e);
         }
     }
 }

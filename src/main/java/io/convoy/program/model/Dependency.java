@@ -19,10 +19,10 @@ public record Dependency(Selector clusters, Selector after, Optional<Dimension> 
         return !dependent.name().equals(prerequisite.name())
                 && clusters.matches(dependent)
                 && after.matches(prerequisite)
-                && sharing.map(dimension -> shareValue(dimension, dependent, prerequisite)).orElse(true);
+                && sharing.map(dimension -> haveCommonValue(dimension, dependent, prerequisite)).orElse(true);
     }
 
-    private static boolean shareValue(Dimension dimension, SchedulingSubject first, SchedulingSubject second) {
+    private static boolean haveCommonValue(Dimension dimension, SchedulingSubject first, SchedulingSubject second) {
         return first.traits().valuesIn(dimension).stream()
                 .anyMatch(value -> second.traits().valuesIn(dimension).contains(value));
     }

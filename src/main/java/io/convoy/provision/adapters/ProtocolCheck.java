@@ -30,14 +30,14 @@ public final class ProtocolCheck {
 
     private final ProvisionerProgram program;
     private final OrderDocument order;
-    private final Consumer<String> report;
+    private final Consumer<String> reporter;
 
     /** Prepares a check of the program that has this name in the configuration. */
     public ProtocolCheck(
-            Config config, Map<String, String> environment, String name, OrderDocument order, Consumer<String> report) {
+            Config config, Map<String, String> environment, String name, OrderDocument order, Consumer<String> reporter) {
         this.program = new ConfiguredPrograms(config, environment).requireProgram(name);
         this.order = order;
-        this.report = report;
+        this.reporter = reporter;
     }
 
     /**
@@ -111,7 +111,7 @@ public final class ProtocolCheck {
             if (!(expectState(transition.verb() + " reaches " + stateName + " within " + DurationText.format(timeout), state, transition.state())
                     && expectState(transition.verb() + " can be repeated", program.call(transition.verb(), document), transition.state())
                     && expectState("look answers " + stateName, program.call("look", document), transition.state()))) {
-                report.accept("Node " + order.node() + " may still exist: delete it by hand");
+                reporter.accept("Node " + order.node() + " may still exist: delete it by hand");
                 return false;
             }
         }
@@ -120,9 +120,9 @@ public final class ProtocolCheck {
 
     private boolean expectState(String rule, ProvisionState state, Class<? extends ProvisionState> expectedState) {
         Optional<String> violation = findViolation(state, expectedState);
-        report.accept(violation.map(reason -> "FAILED  " + rule + ": " + reason).orElse("ok      " + rule));
+        reporter.accept(violation.map(reason -> "FAILED  " + rule + ": " + reason).orElse("ok      " + rule));
         if (!state.diagnostics().isEmpty()) {
-            report.accept("Standard error: " + state.diagnostics());
+            reporter.accept("Standard error: " + state.diagnostics());
         }
         return violation.isEmpty();
     }

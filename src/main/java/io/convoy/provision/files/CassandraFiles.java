@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 /**
  * Renders {@code cassandra.yaml} and {@code cassandra-rackdc.properties}.
  *
- * <p>A key that the order lacks is left to Cassandra's built-in default; directories then lie below {@code cassandra.storagedir}.
- * Only the node's own address is added, and for the plan of an earlier release what {@link EarlierOrders} completes.
+ * <p>A key that the order lacks keeps Cassandra's built-in default, which for directories is below {@code
+ * cassandra.storagedir}. This class adds only the node's own address and, if an earlier release created the plan, the
+ * settings from {@link EarlierOrders}.
  */
 final class CassandraFiles {
 
@@ -34,7 +35,7 @@ final class CassandraFiles {
     }
 
     private static String renderYaml(NodeOrder order) {
-        Map<String, String> settings = EarlierOrders.completeCassandra(order);
+        Map<String, String> settings = EarlierOrders.completeCassandraSettings(order);
         for (String service : List.of("listen", "rpc")) {
             if (!settings.containsKey(service + "_interface")) {
                 order.address().ifPresent(address -> settings.putIfAbsent(service + "_address", address));

@@ -16,8 +16,11 @@ import java.util.stream.Stream;
  * template keeps its own listeners and authenticator.
  */
 final class EarlierOrders {
-    /** Earlier releases moved only clusters with authentication, and Cassandra's built-in default would let every client in. */
-    private static final Map<String, String> CASSANDRA = Map.of(
+    /**
+     * The Cassandra settings that older plans omit. They enable authentication, because earlier releases migrated only
+     * clusters that had it, and Cassandra's built-in default accepts every client.
+     */
+    private static final Map<String, String> CASSANDRA_DEFAULTS = Map.of(
             "authenticator", "PasswordAuthenticator",
             "authorizer", "CassandraAuthorizer",
             "commitlog_sync", "periodic",
@@ -30,17 +33,24 @@ final class EarlierOrders {
 
     private EarlierOrders() {}
 
-    /** Present plans copy {@code commitlog_sync} from the source, because no node starts without it. */
-    static Map<String, String> completeCassandra(NodeOrder order) {
+    /**
+     * Returns the order's settings, with defaults added if an earlier release created the plan. Such a plan is
+     * recognised by the missing {@code commitlog_sync}, which current plans always copy from the source because no node
+     * starts without it.
+     */
+    static Map<String, String> completeCassandraSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
         if (settings.containsKey("auto_bootstrap") && !settings.containsKey("commitlog_sync")) {
-            CASSANDRA.forEach(settings::putIfAbsent);
+            CASSANDRA_DEFAULTS.forEach(settings::putIfAbsent);
         }
         return settings;
     }
 
-    /** Adds the rack and plain-text listeners. Secured listeners cannot be derived: the order has none of their settings. */
-    static Map<String, String> completeKafka(NodeOrder order) {
+    /**
+     * Returns the order's settings, with the rack and plain-text listeners added if the order has no listeners. Secured
+     * listeners cannot be derived, because the order has none of their settings.
+     */
+    static Map<String, String> completeKafkaSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
         if (!settings.containsKey(NodeOrder.NODE_ID_KEY)
                 || Stream.of("listeners", "advertised.listeners", "host.name", "port")

@@ -24,7 +24,7 @@ final class KafkaFiles {
         if (!order.software().equals("kafka")) {
             return Map.of("mm2.properties", PropertiesText.format(order.settings()));
         }
-        String properties = PropertiesText.format(serverProperties(EarlierOrders.completeKafka(order)));
+        String properties = PropertiesText.format(serverProperties(EarlierOrders.completeKafkaSettings(order)));
         return order.settings().containsKey(CLUSTER_ID) && !isOnZooKeeper(order.settings())
                 ? Map.of("server.properties", properties, "storage-format.args", formatArguments(order.settings()))
                 : Map.of("server.properties", properties);

@@ -98,7 +98,7 @@ final class CriticalChain {
 
     private static String describeCause(WithholdReason withholdReason, ProgramMember other) {
         if (withholdReason instanceof WithholdReason.AtLimit limit) {
-            return limit.limit() + ", of which " + other + " let go";
+            return limit.limit() + ", until " + other + " released its share";
         }
         if (withholdReason instanceof WithholdReason.WaveAfter wave) {
             return "wave " + wave.precedingWave() + ", which ended with " + other;

@@ -4,7 +4,7 @@ import io.convoy.base.Actor;
 import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.simulation.forecast.DetailedSimulation.Stretch;
+import io.convoy.simulation.forecast.DetailedSimulation.RunSegment;
 import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.SimulatedRun;
 import io.convoy.simulation.run.SimulationResult;
@@ -23,14 +23,14 @@ final class DelayRecorder implements SimulationListener {
     record Delay(Instant since, WithholdReason withholdReason) {}
 
     private final Map<ProgramMember, List<Delay>> delays = new HashMap<>();
-    private final Map<ProgramMember, List<Stretch>> segments = new HashMap<>();
-    private final Map<ProgramMember, Stretch> openSegments = new HashMap<>();
+    private final Map<ProgramMember, List<RunSegment>> segments = new HashMap<>();
+    private final Map<ProgramMember, RunSegment> openSegments = new HashMap<>();
 
     List<Delay> delaysOf(ProgramMember member) {
         return delays.getOrDefault(member, List.of());
     }
 
-    List<Stretch> segmentsOf(ProgramMember member) {
+    List<RunSegment> segmentsOf(ProgramMember member) {
         return segments.getOrDefault(member, List.of());
     }
 
@@ -85,15 +85,15 @@ final class DelayRecorder implements SimulationListener {
     }
 
     private void openSegment(ProgramMember member, Instant at, String activity) {
-        openSegments.put(member, new Stretch(at, at, activity));
+        openSegments.put(member, new RunSegment(at, at, activity));
     }
 
     private void closeSegment(ProgramMember member, Instant at) {
-        @Nullable Stretch segment = openSegments.remove(member);
+        @Nullable RunSegment segment = openSegments.remove(member);
         if (segment != null && segment.from().isBefore(at)) {
             segments
                     .computeIfAbsent(member, key -> new ArrayList<>())
-                    .add(new Stretch(segment.from(), at, segment.what()));
+                    .add(new RunSegment(segment.from(), at, segment.activity()));
         }
     }
 }

@@ -23,17 +23,22 @@ public record DetailedSimulation(
         List<AuditAction> auditActions,
         List<ChainLink> criticalChain,
         Map<String, String> unfinishedReasons,
-        Map<ClusterName, List<Stretch>> stretches) {
+        Map<ClusterName, List<RunSegment>> segments) {
 
-    /** A period of a run. {@code what} is the name of its step, {@code back}, {@code attention}, or empty while the run was withheld. */
-    public record Stretch(Instant from, Instant to, String what) {}
+    /**
+     * A period in which a simulated run had one activity.
+     *
+     * @param activity the name of the step, {@code back} during a rollback, {@code attention} after a failure, or empty
+     *     while the run was withheld
+     */
+    public record RunSegment(Instant from, Instant to, String activity) {}
 
     public static DetailedSimulation of(Scenario scenario, long seed) {
         SimulatedAuditLog auditLog = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
         DelayRecorder delayRecorder = new DelayRecorder();
         SimulationResult result = Simulator.simulate(scenario, seed, new CompositeSimulationListener(List.of(auditLog, delayRecorder)));
-        Map<ClusterName, List<Stretch>> stretches =
+        Map<ClusterName, List<RunSegment>> segments =
                 result.roster().members().stream().collect(Collectors.toMap(ProgramMember::cluster, delayRecorder::segmentsOf));
-        return new DetailedSimulation(result, auditLog.actions(), CriticalChain.of(result, delayRecorder), delayRecorder.describeUnfinished(result), stretches);
+        return new DetailedSimulation(result, auditLog.actions(), CriticalChain.of(result, delayRecorder), delayRecorder.describeUnfinished(result), segments);
     }
 }

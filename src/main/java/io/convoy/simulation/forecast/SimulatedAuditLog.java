@@ -136,7 +136,7 @@ final class SimulatedAuditLog implements SimulationListener {
         try {
             actions.add(new AuditAction(at, actor, action, subject, JSON.writeValueAsString(details)));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Plain values can always be written", e);
+            throw new IllegalStateException("The details of an audit entry cannot be serialised", e);
         }
     }
 }

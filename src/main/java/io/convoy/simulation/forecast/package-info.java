@@ -1,6 +1,6 @@
 /**
  * Derives forecasts from simulations: when a program ends, what delays it, and which order is faster. Start with {@link
- * ChainLink} and {@link MonteCarloForecast}.
+ * MonteCarloForecast} and {@link ExpectedSchedule}.
  */
 @NullMarked
 package io.convoy.simulation.forecast;

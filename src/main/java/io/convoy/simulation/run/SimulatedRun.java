@@ -7,7 +7,7 @@ import java.util.UUID;
 /** The mutable state of one run in a simulation. */
 public final class SimulatedRun {
 
-    /** The state of the work of the current step. */
+    /** The execution state of the run's current step. */
     enum WorkState {
         NONE,
         UNDER_WAY,

@@ -45,11 +45,11 @@ final class SimulationState {
         return progressByIndex[member.place()];
     }
 
-    void setProgress(ProgramMember member, ClusterProgress newState) {
-        progressByIndex[member.place()] = newState;
+    void setProgress(ProgramMember member, ClusterProgress newProgress) {
+        progressByIndex[member.place()] = newProgress;
         changed = true;
-        failed |= newState.needsAttention() || newState.phase() == Phase.ROLLED_BACK;
-        if (newState.phase() == Phase.SUCCEEDED || newState.phase() == Phase.ROLLED_BACK) {
+        failed |= newProgress.needsAttention() || newProgress.phase() == Phase.ROLLED_BACK;
+        if (newProgress.phase() == Phase.SUCCEEDED || newProgress.phase() == Phase.ROLLED_BACK) {
             endedMembers.add(member);
         }
     }

@@ -56,19 +56,19 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
     }
 
     private static List<SimulatedStep> defaultSteps(String joinStep, String copyStep, String cutoverStep, SchedulingSubject subject, DurationModel durationModel) {
-        Duration beforeData = durationModel.preparationTime();
-        Duration afterData = durationModel.completionTime();
-        Duration joinDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(30, beforeData));
-        Duration cutoverDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(15, afterData));
+        Duration preparationTime = durationModel.preparationTime();
+        Duration completionTime = durationModel.completionTime();
+        Duration joinDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(30, preparationTime));
+        Duration cutoverDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(15, completionTime));
         return List.of(
-                SimulatedStep.interruptible("preflight", percentOf(5, beforeData), LOW_P90_FACTOR),
-                SimulatedStep.interruptible("provision", percentOf(95, beforeData).minus(joinDuration), DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible("preflight", percentOf(5, preparationTime), LOW_P90_FACTOR),
+                SimulatedStep.interruptible("provision", percentOf(95, preparationTime).minus(joinDuration), DEFAULT_P90_FACTOR),
                 SimulatedStep.atomic(joinStep, joinDuration, DEFAULT_P90_FACTOR),
                 SimulatedStep.interruptible(copyStep, durationModel.estimateStreaming(subject.nodes(), subject.dataBytes()), DEFAULT_P90_FACTOR),
-                SimulatedStep.interruptible("verify", percentOf(60, afterData).minus(cutoverDuration), DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible("verify", percentOf(60, completionTime).minus(cutoverDuration), DEFAULT_P90_FACTOR),
                 SimulatedStep.atomic(cutoverStep, cutoverDuration, DEFAULT_P90_FACTOR),
                 SimulatedStep.pointOfNoReturn("point-of-no-return", Duration.ZERO),
-                SimulatedStep.interruptible("retire", percentOf(40, afterData), DEFAULT_P90_FACTOR));
+                SimulatedStep.interruptible("retire", percentOf(40, completionTime), DEFAULT_P90_FACTOR));
     }
 
     private static Duration cappedAt(Duration max, Duration duration) {

@@ -30,7 +30,7 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
     record CalendarLine(String time, CalendarEntry entry) {
 
         public String kind() {
-            return entry.kind().words();
+            return entry.kind().label();
         }
 
         public String detail() {

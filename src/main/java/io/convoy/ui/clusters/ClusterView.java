@@ -40,12 +40,12 @@ record ClusterView(
 
     /** One row in the list of the cluster's runs. */
     record ClusterRunRow(Run run) {
-        public StateStyle look() {
+        public StateStyle style() {
             return StateStyle.ofRun(run.state().word());
         }
     }
 
-    public StateStyle look() {
+    public StateStyle style() {
         return StateStyle.ofRun(cluster.state());
     }
 
@@ -79,7 +79,7 @@ record ClusterView(
     }
 
     /** Returns the active run, or null if there is none. */
-    public @Nullable Run present() {
+    public @Nullable Run activeRun() {
         return runs.stream().filter(run -> !run.state().isFinal()).findFirst().orElse(null);
     }
 

@@ -21,7 +21,7 @@ record TopologyView(List<DatacenterView> datacenters) {
     /** One node on the cluster page. */
     record NodeView(NodeStatus status) {
 
-        public StateStyle look() {
+        public StateStyle style() {
             return StateStyle.ofNode(status.lifecycle().name());
         }
 

@@ -34,17 +34,17 @@ enum BulkAction {
     }
 
     /** Returns whether the action requires a reason for the audit record. */
-    boolean asksWhy() {
+    boolean requiresReason() {
         return requiresReason;
     }
 
     /** Returns the label of the button that applies the action to the described clusters. */
-    String order(String clustersText) {
+    String buttonLabel(String clustersText) {
         return buttonFormat.formatted(clustersText);
     }
 
     /** Returns the confirmation that is shown after the action has been applied. */
-    String done(String clustersText) {
+    String resultMessage(String clustersText) {
         return resultFormat.formatted(clustersText);
     }
 

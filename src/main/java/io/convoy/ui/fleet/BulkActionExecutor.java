@@ -17,24 +17,24 @@ import java.util.function.Consumer;
 class BulkActionExecutor {
 
     private final HoldService holds;
-    private final ClusterSkipService choices;
+    private final ClusterSkipService skipService;
     private final WaveReassigner waveReassigner;
     private final BulkPlanner bulkPlanner;
 
-    BulkActionExecutor(HoldService holds, ClusterSkipService choices, WaveReassigner waveReassigner, BulkPlanner bulkPlanner) {
+    BulkActionExecutor(HoldService holds, ClusterSkipService skipService, WaveReassigner waveReassigner, BulkPlanner bulkPlanner) {
         this.holds = holds;
-        this.choices = choices;
+        this.skipService = skipService;
         this.waveReassigner = waveReassigner;
         this.bulkPlanner = bulkPlanner;
     }
 
     BulkResult execute(BulkPreview preview, String reason, Actor actor) {
-        List<ClusterName> clusters = preview.possible();
+        List<ClusterName> clusters = preview.eligibleClusters();
         return switch (preview.order().action()) {
             case PLAN -> bulkPlanner.planAll(clusters, actor);
             case HOLD -> applyToEach(clusters, name -> holds.setHold(clusterScope(name), reason, Optional.empty(), false, actor));
             case RELEASE -> applyToEach(clusters, name -> holds.removeHold(clusterScope(name), actor));
-            case SKIP -> applyToEach(clusters, name -> choices.skipCluster(name, reason, actor));
+            case SKIP -> applyToEach(clusters, name -> skipService.skipCluster(name, reason, actor));
             case WAVE -> {
                 waveReassigner.assignToWave(clusters, preview.order().wave(), reason, actor);
                 yield applyToEach(clusters, name -> {});

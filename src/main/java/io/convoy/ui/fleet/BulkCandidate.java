@@ -30,7 +30,7 @@ record BulkCandidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> h
      * Returns whether the cluster has been migrated. A cluster that is due to migrate again does not count, even if its
      * last run succeeded.
      */
-    boolean hasMoved() {
+    boolean isMigrated() {
         return lastRunSucceeded() && phase.filter(Phase.NOT_STARTED::equals).isEmpty();
     }
 

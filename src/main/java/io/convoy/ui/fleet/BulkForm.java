@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusters the individually selected clusters
  * @param all set if all clusters that match the filter are selected
- * @param seen the fingerprint of the preview that the user confirmed, see {@link BulkPreview#seen}; null before the
- *     preview
+ * @param seen the {@link BulkPreview#fingerprint} of the preview that the user confirmed; null before the preview
  * @param reason the reason for the audit record
  */
 record BulkForm(
@@ -38,7 +37,7 @@ record BulkForm(
     }
 
     /** Returns the selected clusters in their current state. Clusters that have since been removed are omitted. */
-    List<ClusterSummary> chosen(VisibleClusters fleet, ClusterFilter filter) {
+    List<ClusterSummary> resolveSelectedClusters(VisibleClusters fleet, ClusterFilter filter) {
         Set<String> names = seen == null
                 ? Set.copyOf(clusters == null ? List.of() : clusters)
                 : BulkPreview.parseFingerprint(seen).keySet();
@@ -62,7 +61,7 @@ record BulkForm(
 
     String requireValidReason(BulkAction action) {
         String strippedReason = reason == null ? "" : reason.strip();
-        if (action.asksWhy() && strippedReason.isEmpty()) {
+        if (action.requiresReason() && strippedReason.isEmpty()) {
             throw Refusal.invalidAt("/reason", "Say why: the reason is kept in the audit record");
         }
         if (strippedReason.length() > MAX_REASON_LENGTH || strippedReason.indexOf('\0') >= 0) {

@@ -54,12 +54,12 @@ record BulkOrder(BulkAction action, String wave) {
     }
 
     /** Returns the button label, with the cluster's name or the number of clusters. */
-    String words(List<ClusterName> clusters) {
-        return withWaveName(action.order(describeClusters(clusters)));
+    String buttonLabel(List<ClusterName> clusters) {
+        return withWaveName(action.buttonLabel(describeClusters(clusters)));
     }
 
-    String done(List<ClusterName> clusters) {
-        return withWaveName(action.done(describeClusters(clusters)));
+    String resultMessage(List<ClusterName> clusters) {
+        return withWaveName(action.resultMessage(describeClusters(clusters)));
     }
 
     private String withWaveName(String text) {

@@ -24,25 +24,25 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
     }
 
     public String title() {
-        return order.words(possible());
+        return order.buttonLabel(eligibleClusters());
     }
 
-    public boolean asksWhy() {
-        return order.action().asksWhy();
+    public boolean requiresReason() {
+        return order.action().requiresReason();
     }
 
-    public List<ClusterName> possible() {
+    public List<ClusterName> eligibleClusters() {
         return verdicts.entrySet().stream()
                 .filter(entry -> entry.getValue().possible())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    public List<VerdictGroup> will() {
+    public List<VerdictGroup> includedGroups() {
         return groupByVerdict().stream().filter(group -> group.verdict().possible()).toList();
     }
 
-    public List<VerdictGroup> leftOut() {
+    public List<VerdictGroup> excludedGroups() {
         return groupByVerdict().stream().filter(group -> !group.verdict().possible()).toList();
     }
 
@@ -59,7 +59,7 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
      * Returns the preview's fingerprint: the digest of each verdict with its clusters. The form sends it back, so that
      * only what the user has seen is executed.
      */
-    public String seen() {
+    public String fingerprint() {
         return groupByVerdict().stream()
                 .map(group -> group.verdict().digest() + ":"
                         + group.clusters().stream().map(ClusterName::value).collect(joining(",")))
@@ -87,12 +87,12 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
         verdicts.forEach((name, verdict) -> {
             String digest = previousDigests.remove(name.value());
             if (digest == null) {
-                changes.add(name + " was not chosen then. " + verdict.words());
+                changes.add(name + " was not selected in the preview. " + verdict.words());
             } else if (!digest.equals(verdict.digest())) {
                 changes.add(name + ": " + verdict.words());
             }
         });
-        previousDigests.keySet().stream().sorted().forEach(name -> changes.add(name + " is no longer one of them"));
+        previousDigests.keySet().stream().sorted().forEach(name -> changes.add(name + " is no longer selected"));
         return changes;
     }
 }

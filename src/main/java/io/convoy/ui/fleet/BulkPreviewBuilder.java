@@ -73,7 +73,7 @@ class BulkPreviewBuilder {
 
     private BulkPreview applyProgramChecks(BulkPreview preview) {
         Map<ClusterName, Verdict> verdicts = new LinkedHashMap<>(preview.verdicts());
-        waveReassigner.findObjections(preview.possible(), preview.order().wave())
+        waveReassigner.findObjections(preview.eligibleClusters(), preview.order().wave())
                 .forEach((cluster, objection) -> verdicts.put(cluster, Verdict.excluded(objection)));
         return new BulkPreview(preview.order(), verdicts);
     }

@@ -64,7 +64,7 @@ class BulkResource {
     @Operation(hidden = true)
     public TemplateInstance showPreview(
             @BeanParam ClusterFilter filter, @BeanParam BulkForm form, @FormParam("action") @Nullable String action) {
-        return previewPage(previewBuilder.buildPreview(BulkOrder.parse(action), form.chosen(fleet, filter)), form, List.of());
+        return previewPage(previewBuilder.buildPreview(BulkOrder.parse(action), form.resolveSelectedClusters(fleet, filter)), form, List.of());
     }
 
     @POST
@@ -110,7 +110,7 @@ class BulkResource {
 
     private Response executeIfUnchanged(BulkOrder order, ClusterFilter filter, BulkForm form) {
         String reason = form.requireValidReason(order.action());
-        BulkPreview preview = previewBuilder.buildPreview(order, form.chosen(fleet, filter));
+        BulkPreview preview = previewBuilder.buildPreview(order, form.resolveSelectedClusters(fleet, filter));
         List<String> changes = preview.listChangesSince(form.seenOrEmpty());
         if (!changes.isEmpty()) {
             return Response.status(Response.Status.PRECONDITION_FAILED)
@@ -118,7 +118,7 @@ class BulkResource {
                     .build();
         }
         BulkResult result = executor.execute(preview, reason, caller.actor());
-        String message = order.done(result.done());
+        String message = order.resultMessage(result.done());
         return result.done().size() == result.clusters().size()
                 ? pages.redirectWithMessage(listUrl(), message)
                 : Response.ok(new ResultPage(pages.createView(Section.FLEET, message).withoutLiveUpdates(), result, listUrl()))

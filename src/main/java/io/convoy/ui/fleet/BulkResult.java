@@ -40,8 +40,8 @@ record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>>
             if (DatabaseFailure.findIn(failure).isPresent()) {
                 throw failure;
             }
-            LOG.errorf(failure, "An action on several clusters failed for %s; it goes on with the others", cluster);
-            return Optional.of("Convoy failed: its log says why");
+            LOG.errorf(failure, "A bulk action failed for %s; it continues with the other clusters", cluster);
+            return Optional.of("Internal error: see the server log");
         }
     }
 

@@ -29,7 +29,7 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
         if (candidate.hasActiveRun()) {
             return Verdict.excluded("It is moving, with the plan that was approved for it");
         }
-        return candidate.hasMoved()
+        return candidate.isMigrated()
                 ? ALREADY_MIGRATED
                 : Verdict.allowed(
                         "Convoy reads the cluster and changes nothing there. You get a new revision of the plan if"
@@ -40,7 +40,7 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
         if (candidate.findClusterHold().isPresent()) {
             return Verdict.excluded("It is held already: " + candidate.findClusterHold().get().reason());
         }
-        if (candidate.hasMoved()) {
+        if (candidate.isMigrated()) {
             return ALREADY_MIGRATED;
         }
         return Verdict.allowed(
@@ -55,10 +55,10 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
             return Verdict.excluded(
                     broaderScope.isEmpty()
                             ? "It is not held"
-                            : "It has no hold of its own: the hold of " + broaderScope + " keeps it still");
+                            : "It has no hold of its own: the hold of " + broaderScope + " applies to it");
         }
         if (!broaderScope.isEmpty()) {
-            return Verdict.allowed("Its own hold goes; the hold of " + broaderScope + " still keeps it");
+            return Verdict.allowed("Its own hold is released; the hold of " + broaderScope + " still applies");
         }
         return Verdict.allowed(
                 candidate.hasActiveRun() ? "Its run continues" : "It starts as soon as its wave, windows and limits allow it");
@@ -84,7 +84,7 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
         if (candidate.hasActiveRun()) {
             return Verdict.excluded("It is moving, and stays in its wave");
         }
-        if (candidate.hasMoved()) {
+        if (candidate.isMigrated()) {
             return ALREADY_MIGRATED;
         }
         String originText = currentWave == null ? "It was in no wave" : "It leaves wave " + currentWave;

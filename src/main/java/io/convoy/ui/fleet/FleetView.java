@@ -81,10 +81,10 @@ record FleetView(
     }
 
     /** Returns the table headers. Each sorts by its column, and reverses the order when clicked again. */
-    public List<ListLink> heads() {
+    public List<ListLink> columnHeaders() {
         Stream<ListLink> nameHeader = Stream.of(sortLink("Cluster", "name", false));
-        Stream<ListLink> columnHeaders = columns.stream().map(column -> sortLink(column.title(), column.word(), column.isNumber()));
-        return Stream.of(nameHeader, columnHeaders, Stream.of(sortLink("State", "state", false)))
+        Stream<ListLink> optionalHeaders = columns.stream().map(column -> sortLink(column.title(), column.word(), column.isNumber()));
+        return Stream.of(nameHeader, optionalHeaders, Stream.of(sortLink("State", "state", false)))
                 .flatMap(headers -> headers)
                 .toList();
     }

@@ -39,10 +39,10 @@ class ChangePoller {
     /**
      * The result of one poll.
      *
-     * @param pulse the current change token
+     * @param token the current change token
      * @param changed whether the token differs from the one that the page last received
      */
-    record ChangeEvent(long number, String pulse, boolean changed) {}
+    record ChangeEvent(long number, String token, boolean changed) {}
 
     /**
      * Returns the events for a page that was rendered with the given token. The stream fails if the database is
@@ -56,7 +56,7 @@ class ChangePoller {
         return Multi.createBy()
                 .concatenating()
                 .streams(initialEvent, sharedPolls.onOverflow().drop())
-                .map(event -> new ChangeEvent(event.number(), event.pulse(), !event.pulse().equals(lastToken.getAndSet(event.pulse()))))
+                .map(event -> new ChangeEvent(event.number(), event.token(), !event.token().equals(lastToken.getAndSet(event.token()))))
                 .filter(event -> event.changed() || event.number() % POLLS_PER_KEEP_ALIVE == 0);
     }
 }

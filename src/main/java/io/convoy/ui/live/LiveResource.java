@@ -46,9 +46,9 @@ class LiveResource {
             @Context Sse sse) {
         String knownToken = last != null && !last.isEmpty() ? last : String.valueOf(since);
         return poller.eventsSince(knownToken).map(event -> sse.newEventBuilder()
-                .id(event.pulse())
+                .id(event.token())
                 .name(event.changed() ? "news" : "alive")
-                .data(event.pulse())
+                .data(event.token())
                 .build());
     }
 }

@@ -44,8 +44,8 @@ public record StateStyle(String icon, String colour, String word) {
 
     private static final Map<String, StateStyle> NODE_STYLES = Map.ofEntries(
             Map.entry("PLANNED", new StateStyle("none", "quiet", "Planned")),
-            Map.entry("PROVISIONING", new StateStyle("waiting", "quiet", "Being provided")),
-            Map.entry("PROVISIONED", new StateStyle("waiting", "quiet", "Provided")),
+            Map.entry("PROVISIONING", new StateStyle("waiting", "quiet", "Provisioning")),
+            Map.entry("PROVISIONED", new StateStyle("waiting", "quiet", "Provisioned")),
             Map.entry("JOINING", new StateStyle("moving", "moving", "Joining")),
             Map.entry("REBUILDING", new StateStyle("moving", "moving", "Copying data")),
             Map.entry("RUNNING", new StateStyle("done", "good", "Running")),

@@ -35,10 +35,10 @@ final class ReviewView {
     /**
      * A group of similar steps.
      *
-     * @param whole the first steps, which are shown in full
-     * @param folded the remaining steps, which are shown as one line each
+     * @param detailed the first steps, which are shown in full
+     * @param summarised the remaining steps, which are shown as one line each
      */
-    record SimilarSteps(List<PlanStepRow> whole, List<PlanStepRow> folded) {}
+    record SimilarSteps(List<PlanStepRow> detailed, List<PlanStepRow> summarised) {}
 
     /** A step that differs from the approved revision. */
     record StepChange(String kind, String what, List<String> fields) {}
@@ -75,7 +75,7 @@ final class ReviewView {
         return plan().expected();
     }
 
-    public Duration ofPeople() {
+    public Duration expectedOperatorWait() {
         return review.document().expectedOperatorWait();
     }
 
@@ -83,7 +83,7 @@ final class ReviewView {
         return plan().steps().size();
     }
 
-    public String noReturn() {
+    public String pointOfNoReturn() {
         return plan().pointOfNoReturn().map(StepId::value).orElse("");
     }
 
@@ -143,11 +143,11 @@ final class ReviewView {
         return toStepRows(review.document().rollback());
     }
 
-    public List<RawString> felt() {
+    public List<RawString> clientImpacts() {
         return review.document().clientImpacts().stream().map(PlanStepRow::toHtml).toList();
     }
 
-    public List<RawString> beyond() {
+    public List<RawString> residualRisks() {
         return review.document().residualRisks().stream().map(PlanStepRow::toHtml).toList();
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The datacenters of a cluster before, during or after its migration. */
-record TopologyStage(String title, List<StageDatacenter> sides) {
+record TopologyStage(String title, List<StageDatacenter> datacenters) {
 
     /** A datacenter, and whether the plan creates it. */
     record StageDatacenter(Overview.Site site, boolean created) {}

@@ -111,7 +111,7 @@ class ProgramEditorResource {
     @Operation(hidden = true)
     public Response previewFieldChanges(@Nullable MultivaluedMap<String, String> formValues) {
         return showEditor(ProgramField.listEditable(programs.readProgram().program()).stream()
-                .flatMap(field -> field.change(formValues == null ? null : formValues.getFirst(field.path())).stream())
+                .flatMap(field -> field.toChange(formValues == null ? null : formValues.getFirst(field.path())).stream())
                 .collect(Collectors.joining(";")));
     }
 

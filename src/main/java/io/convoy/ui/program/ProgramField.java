@@ -30,7 +30,7 @@ record ProgramField(String path, String label, String value) {
                     .limit(MAX_FIELDS)
                     .toList();
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A program is written as JSON", e);
+            throw new IllegalStateException("The serialised program is not valid JSON", e);
         }
     }
 
@@ -58,7 +58,7 @@ record ProgramField(String path, String label, String value) {
      * Returns the what-if change for a submitted value, or empty if it is unchanged. An emptied field is removed from
      * the program.
      */
-    Optional<String> change(@Nullable String submittedValue) {
+    Optional<String> toChange(@Nullable String submittedValue) {
         return Optional.ofNullable(submittedValue)
                 .map(String::strip)
                 .filter(text -> !text.equals(value))

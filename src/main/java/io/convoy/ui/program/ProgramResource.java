@@ -73,7 +73,7 @@ class ProgramResource {
             implements TemplateInstance {}
 
     /** An active hold with its description. */
-    record HoldRow(String scope, String words) {}
+    record HoldRow(String scope, String description) {}
 
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)

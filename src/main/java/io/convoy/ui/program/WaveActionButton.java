@@ -7,13 +7,13 @@ import io.convoy.wave.timeline.Timeline.Progress;
 import java.util.List;
 
 /**
- * An action that an operator can take on a wave, with its consequences.
+ * An action that an operator can take on a wave.
  *
  * @param word the action's name in the URL
  * @param verb the button's label
- * @param will the consequences, one per line
+ * @param consequences what the action does, one sentence per line
  */
-record WaveActionButton(String word, String verb, Permission permission, List<String> will) {
+record WaveActionButton(String word, String verb, Permission permission, List<String> consequences) {
 
     /** Returns the actions that the wave's state allows. */
     static List<WaveActionButton> listAvailable(Timeline.Wave wave) {

@@ -44,7 +44,7 @@ class WaveResource {
 
     /** The template of the wave page, with its clusters and available actions. */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record WavePage(PageView page, WaveTableRow wave, List<WaveActionButton> acts) implements TemplateInstance {}
+    record WavePage(PageView page, WaveTableRow wave, List<WaveActionButton> actions) implements TemplateInstance {}
 
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)

@@ -78,7 +78,7 @@ record WaveTableRow(Wave wave, boolean open) {
     }
 
     /** Returns whether the list of clusters is truncated. */
-    public boolean isCut() {
+    public boolean isTruncated() {
         return open && all() > MAX_CLUSTERS_LISTED;
     }
 

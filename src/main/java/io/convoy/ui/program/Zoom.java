@@ -43,7 +43,7 @@ enum Zoom {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 
-    public String words() {
+    public String label() {
         return label;
     }
 }

@@ -14,10 +14,10 @@ import java.util.Optional;
 /**
  * The client latency of a run's cluster, prepared for the run page.
  *
- * @param moments the samples, latest first
+ * @param rows the samples, latest first
  * @param chart the samples as an SVG chart
  */
-record ClientLatencyView(List<LatencyTableRow> moments, RawString chart) {
+record ClientLatencyView(List<LatencyTableRow> rows, RawString chart) {
 
     /** The maximum number of samples on the page. The chart has no space for more. */
     static final int MAX_SAMPLES = 200;
@@ -27,13 +27,13 @@ record ClientLatencyView(List<LatencyTableRow> moments, RawString chart) {
         if (samples.isEmpty()) {
             return Optional.empty();
         }
-        List<LatencyTableRow> moments = samples.stream()
+        List<LatencyTableRow> rows = samples.stream()
                 .map(sample -> new LatencyTableRow(sample.at(), sample.latency()))
                 .sorted((first, second) -> second.at().compareTo(first.at()))
                 .toList();
         List<LatencyChart.Point> points =
                 samples.stream().map(ClientLatencyView::toChartPoint).toList();
-        return Optional.of(new ClientLatencyView(moments, new RawString(LatencyChart.render(points, zone))));
+        return Optional.of(new ClientLatencyView(rows, new RawString(LatencyChart.render(points, zone))));
     }
 
     private static LatencyChart.Point toChartPoint(LatencySample sample) {
@@ -49,7 +49,7 @@ record ClientLatencyView(List<LatencyTableRow> moments, RawString chart) {
     }
 
     public LatencyTableRow latest() {
-        return moments.get(0);
+        return rows.get(0);
     }
 
     /** One sample, formatted for the table. */

@@ -25,9 +25,9 @@ class ExternalActivityLoader {
     private final SchemaPermits permits;
     private final DeliveryStore deliveries;
 
-    ExternalActivityLoader(LatencyStore latencyStore, ReportedDrift changes, SchemaPermits permits, DeliveryStore deliveries) {
+    ExternalActivityLoader(LatencyStore latencyStore, ReportedDrift reportedDrift, SchemaPermits permits, DeliveryStore deliveries) {
         this.latencyStore = latencyStore;
-        this.reportedDrift = changes;
+        this.reportedDrift = reportedDrift;
         this.permits = permits;
         this.deliveries = deliveries;
     }
@@ -35,10 +35,9 @@ class ExternalActivityLoader {
     /**
      * The activity of other parties during a run.
      *
-     * @param changes the reported drift
-     * @param calls the most recent webhook deliveries
+     * @param deliveries the most recent webhook deliveries
      */
-    record ExternalActivity(List<ReportedDrift.ToldChange> changes, List<Permit> permits, List<WebhookDeliveryRow> calls) {}
+    record ExternalActivity(List<ReportedDrift.ToldChange> drift, List<Permit> permits, List<WebhookDeliveryRow> deliveries) {}
 
     /** One webhook delivery. The response text is omitted, because only administrators may read it. */
     record WebhookDeliveryRow(Instant at, String type, String receiver, String verdict) {

@@ -43,7 +43,7 @@ record PhaseView(int number, String name, List<StepView> steps) {
         return steps.stream().filter(step -> step.status().equals("DONE")).count();
     }
 
-    public StateStyle look() {
+    public StateStyle style() {
         return steps.stream()
                 .map(StepView::status)
                 .filter(ACTIVE_STATUSES::contains)

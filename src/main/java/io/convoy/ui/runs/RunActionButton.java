@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An action that an operator can take on a run, with its consequences.
+ * An action that an operator can take on a run.
  *
  * @param word the action's name in the URL
  * @param title the label; it names the cluster, so that the operator does not confuse two pages
- * @param will the consequences, one per line
+ * @param consequences what the action does, one sentence per line
  * @param steps the steps that a rollback would undo, in that order; empty for other actions
  */
 record RunActionButton(
-        String word, String title, Permission permission, boolean dangerous, List<String> will, List<String> steps) {
+        String word, String title, Permission permission, boolean dangerous, List<String> consequences, List<String> steps) {
 
     private static final int MAX_STEPS_SHOWN = 30;
 

@@ -23,13 +23,13 @@ record RunListView(List<Run> all, String state, int number, ConsoleUrl address) 
 
     /** One row of the run list. */
     record RunListRow(Run run) {
-        public StateStyle look() {
+        public StateStyle style() {
             return StateStyle.ofRun(run.state().word());
         }
     }
 
     /** A link that filters by one state, with the number of runs in that state. */
-    record StateFilter(StateStyle look, long runs, String address, boolean chosen) {}
+    record StateFilter(StateStyle style, long runs, String address, boolean chosen) {}
 
     private List<Run> matchingRuns() {
         return state.isEmpty()

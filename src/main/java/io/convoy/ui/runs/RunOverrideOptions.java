@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param step the id of the step that can be overridden; null if there is none
  * @param losses the losses that an override must name
  * @param liftsGuard whether Convoy executes the step after the override
- * @param left what an abandoned run has left behind
+ * @param leftovers what an abandoned run has left behind
  */
 record RunOverrideOptions(
         boolean isOpen,
@@ -25,7 +25,7 @@ record RunOverrideOptions(
         List<StepObjection> losses,
         boolean liftsGuard,
         List<StepObjection> waivable,
-        List<Leftover> left) {
+        List<Leftover> leftovers) {
 
     static RunOverrideOptions of(RunReport report, Optional<RunOverrides.OverrideRequirement> requirement, List<Leftover> leftovers) {
         RunState state = report.run().state();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A run with one of its phases in detail, prepared for the run page.
  *
  * @param reason why the run is in its state, redacted for the user; may be empty
- * @param present the current step; null if there is none
+ * @param currentStep null if the run is not at a step
  * @param question the question that the run asks an operator now; null if there is none
  * @param instructions what the current step needs the operator to do
  * @param shown the phase whose steps are listed
@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 record RunPageView(
         Run run,
         String reason,
-        @Nullable RunStepRow present,
+        @Nullable RunStepRow currentStep,
         @Nullable GateQuestion question,
         List<String> instructions,
         List<PhaseView> phases,
         PhaseView shown,
-        List<RunActionButton> acts) {
+        List<RunActionButton> actions) {
 
     /** A step that waits for an operator's answer. */
     record GateQuestion(String step, String title, String why) {}
@@ -94,7 +94,7 @@ record RunPageView(
                         isRollingBack ? currentStep.planned().undo().why() : currentStep.planned().why()));
     }
 
-    public StateStyle look() {
+    public StateStyle style() {
         return StateStyle.ofRun(run.state().word());
     }
 

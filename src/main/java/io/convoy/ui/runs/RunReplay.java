@@ -35,7 +35,7 @@ record RunReplay(int number, int events, List<PhaseView> phases, List<ReplayEven
      */
     record ReplayEvent(Instant at, PlannedStep step, StepStatus status, List<String> notes) {
 
-        public StateStyle look() {
+        public StateStyle style() {
             return StateStyle.ofStep(status.name());
         }
     }

@@ -66,7 +66,7 @@ class RunResource {
      */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record RunPage(
-            PageView page, RunPageView view, @Nullable ClientLatencyView clients, ExternalActivityLoader.ExternalActivity others, RunOverrideOptions waysOut)
+            PageView page, RunPageView view, @Nullable ClientLatencyView clients, ExternalActivityLoader.ExternalActivity activity, RunOverrideOptions overrideOptions)
             implements TemplateInstance {}
 
     @GET

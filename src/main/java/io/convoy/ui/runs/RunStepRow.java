@@ -16,7 +16,7 @@ record RunStepRow(StepView step) {
     /** Below this progress, an estimate of the remaining time would be meaningless. */
     private static final double MIN_FRACTION_FOR_ESTIMATE = 0.02;
 
-    public StateStyle look() {
+    public StateStyle style() {
         return StateStyle.ofStep(step.status());
     }
 
@@ -24,7 +24,7 @@ record RunStepRow(StepView step) {
         return !step.attempts().isEmpty();
     }
 
-    public Duration took() {
+    public Duration elapsedTime() {
         return PhaseView.elapsedTime(step);
     }
 
@@ -52,7 +52,7 @@ record RunStepRow(StepView step) {
     }
 
     /** Returns the remaining time at the rate so far, or null if it cannot be estimated. */
-    public @Nullable Duration left() {
+    public @Nullable Duration remainingTime() {
         double fractionDone =
                 step.progress().map(progress -> progress.fraction().orElse(0)).orElse(0.0);
         return fractionDone < MIN_FRACTION_FOR_ESTIMATE ? null : Duration.ofSeconds(Math.round(step.seconds() * (1 - fractionDone) / fractionDone));

@@ -33,7 +33,7 @@ record ActionItemRow(AgendaBody.Item item) {
                 .replaceAll("[^A-Za-z0-9-]", "_");
     }
 
-    public StateStyle look() {
+    public StateStyle style() {
         return STYLES_BY_KIND.getOrDefault(item.kind(), new StateStyle("waiting", "quiet", "Waits"));
     }
 
@@ -61,10 +61,10 @@ record ActionItemRow(AgendaBody.Item item) {
     }
 
     /** Describes the clusters that the item blocks, or returns an empty string if there are none. */
-    public String heldUp() {
+    public String blockedWork() {
         return item.heldUp() == 0
                 ? ""
-                : Plurals.format(item.heldUp(), "cluster") + " cannot start before, " + DurationText.format(item.work())
+                : Plurals.format(item.heldUp(), "cluster") + " blocked by this, " + DurationText.format(item.work())
                         + " of work";
     }
 }

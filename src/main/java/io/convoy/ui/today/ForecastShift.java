@@ -23,7 +23,7 @@ record ForecastShift(Instant since, Duration later) {
     }
 
     /** Describes the change in whole hours, because the forecast is not more precise. */
-    public String words() {
+    public String description() {
         Duration hours = later.abs().truncatedTo(ChronoUnit.HOURS);
         return hours.isZero() ? "none" : DurationText.format(hours) + (later.isNegative() ? " sooner" : " later");
     }

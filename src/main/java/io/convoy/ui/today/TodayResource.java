@@ -47,7 +47,6 @@ class TodayResource {
      * @param end the program's P50 end; null if the program has finished or the end is unknown
      * @param latest the program's P90 end
      * @param drift how the expected end has changed over the last week
-     * @param matters the open action items
      */
     @CheckedTemplate(basePath = "today", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record TodayPage(
@@ -56,7 +55,7 @@ class TodayResource {
             @Nullable Instant end,
             @Nullable Instant latest,
             @Nullable ForecastShift drift,
-            List<ActionItemRow> matters)
+            List<ActionItemRow> actionItems)
             implements TemplateInstance {}
 
     @GET

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Answers admission's questions about the stored plans and their approvals. */
+/** Provides the stored plans and their approvals to admission. */
 @ApplicationScoped
 public class ApprovedPlans {
 

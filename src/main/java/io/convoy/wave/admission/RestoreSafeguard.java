@@ -23,13 +23,14 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps a restored database from acting on clusters by itself. It runs before any background work starts.
+ * Prevents a restored database from acting on clusters without an operator. The check runs before any background work
+ * starts.
  *
  * <ul>
- *   <li>Two copies of one database cannot see each other. So a database that {@code convoy restore} has marked starts only when the
- *       operator confirms, with {@code convoy.restored-from}, that the original is stopped.
- *   <li>The first start with a value of that setting pauses the waves and stops the runs. This also serves external databases, which
- *       have no mark. Further starts with the same value change nothing.
+ * <li>Two copies of one database cannot detect each other. A database that {@code convoy restore} has marked therefore
+ * starts only if the operator confirms, with {@code convoy.restored-from}, that the original is stopped.
+ * <li>The first start with a given value of that setting pauses the waves and stops the runs. This also works for
+ * external databases, which have no marker. Further starts with the same value change nothing.
  * </ul>
  */
 @ApplicationScoped
@@ -39,7 +40,7 @@ class RestoreSafeguard {
     private static final String RESTORED = "database.restored";
 
     private final DataSource database;
-    private final ProgramStore program;
+    private final ProgramStore programStore;
     private final RestoredRuns runs;
     private final AuditLog audit;
     private final Clock clock;
@@ -47,20 +48,20 @@ class RestoreSafeguard {
 
     RestoreSafeguard(
             DataSource database,
-            ProgramStore program,
+            ProgramStore programStore,
             RestoredRuns runs,
             AuditLog audit,
             Clock clock,
             @ConfigProperty(name = "convoy.restored-from") Optional<String> restoredFrom) {
         this.database = database;
-        this.program = program;
+        this.programStore = programStore;
         this.runs = runs;
         this.audit = audit;
         this.clock = clock;
         this.restoredFrom = restoredFrom;
     }
 
-    void check(@Observes @Priority(Interceptor.Priority.APPLICATION) StartupEvent event) {
+    void checkOnStartup(@Observes @Priority(Interceptor.Priority.APPLICATION) StartupEvent event) {
         Optional<String> marker = findMarker();
         if (marker.isPresent() && !marker.equals(restoredFrom)) {
             throw new IllegalStateException("its database was restored from a backup, and two copies must never manage"
@@ -72,7 +73,7 @@ class RestoreSafeguard {
 
     private void stopWorkOnce(String backupTime) {
         // The lock serialises instances that start together.
-        program.lockProgram();
+        programStore.lockProgram();
         String subject = "backup:" + backupTime;
         if (findMarker().isEmpty() && !audit.listSummaries(subject, RESTORED).isEmpty()) {
             return;
@@ -87,9 +88,9 @@ class RestoreSafeguard {
     }
 
     private void pauseWaves(String reason) {
-        program.readWaveStatuses().forEach((wave, waveControl) -> {
+        programStore.readWaveStatuses().forEach((wave, waveControl) -> {
             if (waveControl.state() == WaveState.STARTED) {
-                program.saveWaveStatus(
+                programStore.saveWaveStatus(
                         wave,
                         new WaveControlState(WaveState.PAUSED, waveControl.acknowledgedFailures()),
                         Actor.CONVOY.name(),

@@ -58,20 +58,20 @@ class SituationReader {
     private record StoredFacts(
             Map<ClusterName, Run> latestRuns,
             ApprovedPlans.PlanStatusSnapshot planStatus,
-            Map<ClusterName, SkipDecision> choices,
+            Map<ClusterName, SkipDecision> skipDecisions,
             boolean needsPointOfNoReturn) {}
 
     private ClusterProgress determineProgress(ProgramMember member, StoredFacts facts) {
         ClusterName cluster = member.cluster();
         Optional<Run> run = Optional.ofNullable(facts.latestRuns().get(cluster));
-        Optional<SkipDecision> choice = Optional.ofNullable(facts.choices().get(cluster));
+        Optional<SkipDecision> skipDecision = Optional.ofNullable(facts.skipDecisions().get(cluster));
         if (run.isPresent() && !run.get().state().isFinal()) {
             return progressOfActiveRun(run.get(), facts.needsPointOfNoReturn());
         }
-        if (choice.filter(SkipDecision::isSkipped).isPresent()) {
-            return ClusterProgress.of(Phase.SKIPPED, choice.get().decidedAt());
+        if (skipDecision.filter(SkipDecision::isSkipped).isPresent()) {
+            return ClusterProgress.of(Phase.SKIPPED, skipDecision.get().decidedAt());
         }
-        if (run.isPresent() && !isRestartAuthorized(run.get(), choice, facts)) {
+        if (run.isPresent() && !isRestartAuthorized(run.get(), skipDecision, facts)) {
             boolean succeeded = run.get().state() instanceof RunState.Succeeded;
             return ClusterProgress.of(
                     succeeded ? Phase.SUCCEEDED : Phase.ROLLED_BACK, run.get().changedAt());
@@ -91,8 +91,8 @@ class SituationReader {
                 Optional.empty());
     }
 
-    private static boolean isRestartAuthorized(Run endedRun, Optional<SkipDecision> choice, StoredFacts facts) {
-        boolean wasRetried = choice.filter(decision -> !decision.isSkipped() && decision.decidedAt().isAfter(endedRun.changedAt()))
+    private static boolean isRestartAuthorized(Run endedRun, Optional<SkipDecision> skipDecision, StoredFacts facts) {
+        boolean wasRetried = skipDecision.filter(decision -> !decision.isSkipped() && decision.decidedAt().isAfter(endedRun.changedAt()))
                 .isPresent();
         // A retry does not restart an abandoned run, because its plan starts from a state that the cluster has left.
         return (wasRetried && !(endedRun.state() instanceof RunState.Abandoned))

@@ -55,7 +55,7 @@ public class ProgramVersions {
             return StoredProgram.parse(JSON.readTree(details).path("document").asText())
                     .program();
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("The details of an audit entry are JSON", e);
+            throw new IllegalStateException("The details of the audit entry are not valid JSON", e);
         }
     }
 

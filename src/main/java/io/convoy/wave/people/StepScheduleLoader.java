@@ -35,9 +35,9 @@ class StepScheduleLoader {
     private final RunService runs;
     private final ApprovedScheduleCache approvedSchedules;
 
-    StepScheduleLoader(RunService runs, ApprovedScheduleCache plannedStep) {
+    StepScheduleLoader(RunService runs, ApprovedScheduleCache approvedSchedules) {
         this.runs = runs;
-        this.approvedSchedules = plannedStep;
+        this.approvedSchedules = approvedSchedules;
     }
 
     static StepSchedule fromPlannedSteps(List<PlannedStep> steps) {

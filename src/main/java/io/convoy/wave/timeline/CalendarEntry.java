@@ -40,7 +40,7 @@ public record CalendarEntry(
             this.label = label;
         }
 
-        public String words() {
+        public String label() {
             return label;
         }
     }
@@ -111,6 +111,6 @@ public record CalendarEntry(
                 Optional.of(bar.cluster()),
                 Optional.empty(),
                 new Span(at, at.plus(MILESTONE_DURATION)),
-                kind == Kind.MOVED ? "" : "Expected, if every step takes what it should");
+                kind == Kind.MOVED ? "" : "Forecast, assuming that every step takes its expected time");
     }
 }

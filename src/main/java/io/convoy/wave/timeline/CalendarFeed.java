@@ -42,7 +42,7 @@ public final class CalendarFeed {
         event.setDateTimeStamp(Date.from(now));
         event.setDateStart(Date.from(entry.span().from()));
         event.setDateEnd(Date.from(entry.span().to()));
-        event.setSummary(sanitize(entry.kind().words() + ": " + entry.name()));
+        event.setSummary(sanitize(entry.kind().label() + ": " + entry.name()));
         String detail = entry.select().map(select -> "For " + select + ". ").orElse("") + entry.detail();
         if (!detail.isBlank()) {
             event.setDescription(sanitize(detail.strip()));
@@ -53,7 +53,7 @@ public final class CalendarFeed {
     }
 
     /** Replaces control characters, which iCalendar forbids and biweekly passes through. The library escapes line feeds. */
-    private static String sanitize(String output) {
-        return output.replaceAll("\\R", "\n").replaceAll("[\\p{Cntrl}&&[^\\n]]", " ");
+    private static String sanitize(String text) {
+        return text.replaceAll("\\R", "\n").replaceAll("[\\p{Cntrl}&&[^\\n]]", " ");
     }
 }

@@ -27,7 +27,7 @@ final class RunActionItems {
      */
     Optional<ActionItem> findItem(Run run, boolean awaitsAnswer, Optional<OperatorRequest> request) {
         if (run.state() instanceof RunState.NeedsAttention) {
-            return Optional.of(createItem(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot go on", "explain"));
+            return Optional.of(createItem(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot continue", "explain"));
         }
         if (run.state() instanceof RunState.Abandoned) {
             return Optional.of(createItem(

@@ -28,7 +28,7 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
     public NodeLocalTables localTables() {
         CqlSession session = createStub(CqlSession.class, statement -> queryRows((SimpleStatement) statement));
         Function<Login, CqlNode> failingLogin = login -> {
-            throw new UnreachableException("nobody else");
+            throw new UnreachableException("no other login is possible");
         };
         return new NodeLocalTables(new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, failingLogin));
     }

@@ -157,7 +157,7 @@ public final class SampleTopologyBuilder {
         private ByteSize load;
         private Optional<ByteSize> diskFree;
         private List<String> activities;
-        private List<String> rebuildMemory;
+        private List<String> streamedKeyspaces;
 
         MemberBuilder(RingMember member) {
             this.member = member;
@@ -167,7 +167,7 @@ public final class SampleTopologyBuilder {
             load = member.load();
             diskFree = member.diskFree();
             activities = member.activities();
-            rebuildMemory = member.streamedKeyspaces();
+            streamedKeyspaces = member.streamedKeyspaces();
         }
 
         public MemberBuilder withVersion(String newVersion) {
@@ -201,7 +201,7 @@ public final class SampleTopologyBuilder {
         }
 
         public MemberBuilder withRebuiltKeyspaces(String... keyspaces) {
-            rebuildMemory = List.of(keyspaces);
+            streamedKeyspaces = List.of(keyspaces);
             return this;
         }
 
@@ -218,7 +218,7 @@ public final class SampleTopologyBuilder {
                     load,
                     diskFree,
                     activities,
-                    rebuildMemory);
+                    streamedKeyspaces);
         }
     }
 }

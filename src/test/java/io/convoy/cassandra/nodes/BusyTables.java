@@ -30,10 +30,10 @@ final class BusyTables implements AutoCloseable {
     private final Random random = new Random(7);
     private final AtomicInteger writeCount = new AtomicInteger();
     private final CountDownLatch stopSignal = new CountDownLatch(1);
-    private final Thread client;
+    private final Thread writerThread;
 
     private BusyTables(CqlClientConfig clientConfig) {
-        this.client = new Thread(() -> writeUntilClosed(clientConfig), "busy-tables");
+        this.writerThread = new Thread(() -> writeUntilClosed(clientConfig), "busy-tables");
     }
 
     static void createTables(CqlSession session) {
@@ -59,7 +59,7 @@ final class BusyTables implements AutoCloseable {
 
     static BusyTables startWriting(CqlClientConfig clientConfig) {
         BusyTables tables = new BusyTables(clientConfig);
-        tables.client.start();
+        tables.writerThread.start();
         return tables;
     }
 
@@ -101,7 +101,7 @@ final class BusyTables implements AutoCloseable {
     public void close() {
         stopSignal.countDown();
         try {
-            client.join();
+            writerThread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -54,7 +54,7 @@ class RebuildMemoryTest {
 
         assertThat(state.openCallsByNode()).isEmpty();
         assertThat(state.failuresOf("t3").failures()).isEqualTo(1);
-        assertThat(state.toMemory().withoutFailures().troubles()).isEmpty();
+        assertThat(state.toMemory().withoutFailures().backoffByNode()).isEmpty();
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.server.ConvoyHome;
@@ -96,7 +96,7 @@ class BackupIT {
         client.post(runPath("gated") + "/retry", Map.of());
         answerGateAndAwaitSuccess();
         JsonNode verdict = verifyAudit(restoredCheckpoints);
-        assertThat(AuditVerificationFormatter.isSuccessful(Answers.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
+        assertThat(AuditVerificationFormatter.isSuccessful(ApiResponses.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
         assertThat(verifyAudit(List.of(laterCheckpoint)).path("intact").asBoolean())
                 .as("a checkpoint from after the backup shows what was lost")
                 .isFalse();

@@ -36,6 +36,6 @@ class AnswersTest {
     }
 
     private static <T> T read(String json, Class<T> type) throws JsonProcessingException {
-        return Answers.read(new ObjectMapper().readTree(json.replace('\'', '"')), type);
+        return ApiResponses.read(new ObjectMapper().readTree(json.replace('\'', '"')), type);
     }
 }

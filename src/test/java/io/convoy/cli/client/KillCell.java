@@ -19,8 +19,8 @@ public record KillCell(RunId run, KillKind kind, KillPoint point) {
 
     /**
      * Returns whether an earlier poll has already begun the step. A step's first poll writes to the audit log, which
-     * only one transaction can do at a time. Of the runs that must hang together in the commit of their claim, all but
-     * one are therefore in a later poll.
+     * only one transaction can do at a time. If several runs must hang in the commit of their claim, only one of them
+     * can therefore be in its first poll.
      */
     boolean isUnderWay() {
         return point == KillPoint.AT_COMMIT_OF_CLAIM && kind != KillKind.WEBHOOK;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
 import io.convoy.api.runs.RunDetail;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.output.ProgressBoard;
 import io.convoy.provision.NodeSwapPlanner;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -180,7 +180,7 @@ class ManualProvisioningTest {
             }
             StringWriter watched = new StringWriter();
             new ProgressBoard(new PrintWriter(watched))
-                    .show(List.of(Answers.read(get("/api/v1/runs/" + id).as(JsonNode.class), RunDetail.class)));
+                    .show(List.of(ApiResponses.read(get("/api/v1/runs/" + id).as(JsonNode.class), RunDetail.class)));
             assertThat(watched.toString()).contains(phrases);
         });
     }

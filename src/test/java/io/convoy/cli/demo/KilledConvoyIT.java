@@ -200,7 +200,7 @@ class KilledConvoyIT {
     /** Asks the cluster, not Convoy: whether an application may drop a table. */
     private static boolean allowedToDrop() {
         String table = "scratch.asked_" + System.nanoTime();
-        try (CqlSession session = TestCql.openSession(OrdersDemoCluster.sourceClientRoute())) {
+        try (CqlSession session = TestCql.openSession(OrdersDemoCluster.sourceClientConfig())) {
             session.execute("CREATE TABLE " + table + " (id int PRIMARY KEY)");
             session.execute("DROP TABLE " + table);
             return true;

@@ -58,7 +58,7 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
         assertThat(acknowledgedRows.cardinality()).isPositive();
         // The newest rows may still be on their way to the other datacenter. Reading one node's copy repairs nothing.
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> assertThat(
-                        clients.witness().countMissingByNode(OrdersDemoCluster.targetClientRoute(), acknowledgedRows))
+                        clients.witness().countMissingByNode(OrdersDemoCluster.targetClientConfig(), acknowledgedRows))
                 .containsOnlyKeys(OrdersDemoCluster.newAddresses())
                 .allSatisfy((node, missingRows) -> assertThat(missingRows).as(node).isZero()));
         assertThat(readLoadedIds(OrdersDemoCluster.newAddresses(), OrdersDemoCluster.TARGET_DATACENTER))

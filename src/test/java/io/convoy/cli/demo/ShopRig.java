@@ -55,7 +55,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
     private static void addReaper(K8ssandraDemoCluster shop, List<String> datacenters) {
         Map<String, Integer> replicationFactors = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
         KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", replicationFactors);
-        DataLoader.load(shop.operatorRoute(), new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
+        DataLoader.load(shop.operatorClientConfig(), new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/spec/reaper");
         shop.kubernetes().oldApi().mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath("shop", "shop"), patch);
@@ -109,7 +109,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
         DemoRunDriver runDriver = new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), workload, rollBack);
         RunDetail finishedRun = await().atMost(RUN_TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> runDriver.poll(false), runJson -> runJson.filter(RunView::isStopped)
+                .until(() -> runDriver.poll(false), runDetail -> runDetail.filter(RunView::isStopped)
                         .isPresent())
                 .orElseThrow();
         assertThat(finishedRun.summary().state()).as(finishedRun.summary().reason()).isEqualTo(expectedState);

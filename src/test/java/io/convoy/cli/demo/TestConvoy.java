@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.base.ClusterName;
-import io.convoy.cli.client.Answers;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.output.RunView;
@@ -249,13 +249,13 @@ final class TestConvoy implements AutoCloseable {
         server.close();
     }
 
-    static boolean isStopped(JsonNode runId) {
-        return RunView.isStopped(Answers.read(runId, RunDetail.class));
+    static boolean isStopped(JsonNode runJson) {
+        return RunView.isStopped(ApiResponses.read(runJson, RunDetail.class));
     }
 
-    private static Optional<JsonNode> findCurrentStep(JsonNode runId) {
-        RunDetail detail = Answers.read(runId, RunDetail.class);
+    private static Optional<JsonNode> findCurrentStep(JsonNode runJson) {
+        RunDetail detail = ApiResponses.read(runJson, RunDetail.class);
         return RunView.findCurrentStep(detail)
-                .map(step -> runId.path("steps").get(detail.steps().indexOf(step)));
+                .map(step -> runJson.path("steps").get(detail.steps().indexOf(step)));
     }
 }

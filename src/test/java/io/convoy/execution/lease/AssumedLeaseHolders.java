@@ -9,27 +9,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Treats a run that a test has made up as running, until the test ends it, so that the monitor leaves its leases alone. */
+/**
+ * Treats a run that exists only in a test as running until the test ends it, so that the lease monitor does not restore
+ * its leases.
+ */
 @Alternative
 @Priority(1)
 @ApplicationScoped
 public class AssumedLeaseHolders implements LeaseHolders {
 
-    private final StoredLeaseHolders stored;
-    private final Set<RunId> forgotten = ConcurrentHashMap.newKeySet();
+    private final StoredLeaseHolders delegate;
+    private final Set<RunId> endedRuns = ConcurrentHashMap.newKeySet();
 
-    AssumedLeaseHolders(StoredLeaseHolders stored) {
-        this.stored = stored;
+    AssumedLeaseHolders(StoredLeaseHolders delegate) {
+        this.delegate = delegate;
     }
 
-    public void forget(RunId run) {
-        forgotten.add(run);
+    public void endRun(RunId run) {
+        endedRuns.add(run);
     }
 
     @Override
     public Optional<Holder> find(RunId run) {
-        return stored.find(run)
-                .or(() -> forgotten.contains(run)
+        return delegate.find(run)
+                .or(() -> endedRuns.contains(run)
                         ? Optional.empty()
                         : Optional.of(new Holder(new RunState.Running(0), Optional.empty())));
     }

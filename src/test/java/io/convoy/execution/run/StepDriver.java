@@ -139,7 +139,6 @@ public final class StepDriver {
         };
     }
 
-    /** Clears the step memory. */
     public void clearMemory() {
         memory = Optional.empty();
     }

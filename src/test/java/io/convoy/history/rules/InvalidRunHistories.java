@@ -22,7 +22,7 @@ final class InvalidRunHistories {
         return Stream.of(
                 violationCase(
                         "limit",
-                        "limit of 1 cluster at once in fleet: 1 were taken, it takes 1 more (there move or soak a)",
+                        "limit of 1 cluster at once in fleet: 1 were taken, it takes 1 more (migrating or soaking: a)",
                         AuditHistoryBuilder.of("{'waves':[{'name':'pilot','select':'name=*'}]}", "a", "b")
                                 .startRun("a")
                                 .startRun("b")),
@@ -49,7 +49,7 @@ final class InvalidRunHistories {
                                 .startRun("c")),
                 violationCase(
                         "limit",
-                        "move or soak a",
+                        "migrating or soaking: a",
                         AuditHistoryBuilder.of("{'waves':[{'name':'pilot','select':'name=*','clusterSoak':'PT1H'}]}", "a", "b")
                                 .migrateCluster("a")
                                 .startRun("b")),
@@ -85,7 +85,7 @@ final class InvalidRunHistories {
                         AuditHistoryBuilder.withOneWave("a").migrateCluster("a").beginStep("a", "one")),
                 violationCase(
                         "standing",
-                        "stands still (run.paused, entry 6",
+                        "is stopped (run.paused, entry 6",
                         AuditHistoryBuilder.withOneWave("a")
                                 .startRun("a")
                                 .addEntry("run.paused", "a", Map.of("run", runIdOf("a")))
@@ -124,7 +124,7 @@ final class InvalidRunHistories {
                         AuditHistoryBuilder.withOneWave("a").startRun("a").beginStep("a", "one").beginStep("a", "two")),
                 violationCase(
                         "once",
-                        "its run has turned back by entry 6",
+                        "its run's rollback was started by entry 6",
                         AuditHistoryBuilder.withOneWave("a")
                                 .startRun("a")
                                 .addEntry("run.rolling_back", "a", Map.of("run", runIdOf("a")))
@@ -143,7 +143,7 @@ final class InvalidRunHistories {
                         AuditHistoryBuilder.withOneWave("a").migrateCluster("a").endStep("step.done", "a", "one")),
                 violationCase(
                         "schema-freeze",
-                        "schema-permit.granted under the schema freeze that stands since entry 6",
+                        "schema-permit.granted under the schema freeze that has been active since entry 6",
                         frozenSchema()
                                 .addEntry("schema-permit.granted", "cluster:a", permitDetails("2026-03-02T08:30:00Z"))
                                 .addEntry("schema-freeze.released", "cluster:a", Map.of("run", runIdOf("a")))),

@@ -77,14 +77,14 @@ final class InvalidStartHistories {
                                 .beginStep("a", "one", UNDO_STEP)),
                 violationCase(
                         "wave",
-                        "which nobody has started",
+                        "which was never started",
                         new AuditHistoryBuilder()
                                 .changeProgram("{'waves':[{'name':'pilot','clusters':['a']}]}")
                                 .approvePlan("a")
                                 .startRun("a")),
                 violationCase(
                         "wave",
-                        "stood since entry 4",
+                        "stopped since entry 4",
                         AuditHistoryBuilder.withOneWave("a").addEntry("wave.paused", "pilot", Map.of()).startRun("a")),
                 violationCase(
                         "wave",

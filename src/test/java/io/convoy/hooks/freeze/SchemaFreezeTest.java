@@ -233,7 +233,7 @@ class SchemaFreezeTest {
     @Test
     void aFreezeWhoseRunIsGoneIsReleased() {
         freezes.advance(cluster, run, "rebuild");
-        holders.forget(run);
+        holders.endRun(run);
 
         reconciler.reconcile(freezeLeases, cluster);
 

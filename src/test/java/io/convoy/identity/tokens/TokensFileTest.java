@@ -47,7 +47,7 @@ class TokensFileTest {
         assertThat(tokens.findHolder(TOKEN).map(TokenHolder::grants))
                 .contains(Grants.parse(List.of("automation@tenant:acme", "viewer")));
         assertThatThrownBy(() -> TokensFile.of(List.of("job:" + TOKEN + " boss"), "tokens"))
-                .hasMessageContaining("tokens, line 1, behind the token: The roles are viewer, planner")
+                .hasMessageContaining("tokens, line 1, after the token: The roles are viewer, planner")
                 .hasMessageNotContaining(TOKEN);
     }
 

@@ -93,7 +93,7 @@ public final class TestStores {
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             keytool.getInputStream().readAllBytes();
             if (keytool.waitFor() != 0) {
-                throw new AssertionError("keytool made no " + name);
+                throw new AssertionError("keytool could not create " + name);
             }
             return this;
         } catch (IOException e) {

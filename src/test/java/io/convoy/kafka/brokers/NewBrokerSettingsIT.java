@@ -201,7 +201,7 @@ class NewBrokerSettingsIT {
             assertThat(outcome).isInstanceOf(Outcome.Done.class);
             assertThat(BrokerConfiguration.ofFirstBroker(newer.connections()
                                     .getTopicAdminForSide(newer.cluster(), "dc_new")
-                                    .readBrokerFiles(List.of(new BrokerId(1))))
+                                    .readBrokerConfigs(List.of(new BrokerId(1))))
                             .runtime()
                             .effective())
                     .containsEntry("log.retention.hours", "8760")

@@ -267,7 +267,7 @@ public final class KafkaRig implements AutoCloseable {
 
     /** Checks the throttle's lease once, as the monitor does, for a run in this state; empty stands for an unknown run. */
     public void reconcileThrottle(Optional<RunState> state) {
-        new LeaseReconciler(run -> state.map(known -> new LeaseHolders.Holder(known, Optional.empty())))
+        new LeaseReconciler(run -> state.map(runState -> new LeaseHolders.Holder(runState, Optional.empty())))
                 .reconcile(new ThrottleLeases(ledger, new ThrottleManager(ledger), connections), cluster);
     }
 

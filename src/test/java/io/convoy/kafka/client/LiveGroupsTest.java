@@ -55,7 +55,7 @@ class LiveGroupsTest {
     private static List<NonConsumerGroup> others(Supplier<Collection<GroupListing>> answer) {
         Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:1"));
         try {
-            return GroupReader.listOtherGroups(admin, new ClusterStateReader.FutureAwaiter() {
+            return GroupReader.listNonConsumerGroups(admin, new ClusterStateReader.FutureAwaiter() {
                 @Override
                 @SuppressWarnings("unchecked")
                 public <T> T await(KafkaFuture<T> future, String doing) {

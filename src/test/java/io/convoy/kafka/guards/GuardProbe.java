@@ -64,7 +64,7 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
     }
 
     /** Polls the guard until it lets the step proceed. */
-    public void awaitConsent(String stepName, Direction direction) {
+    public void awaitNoObjections(String stepName, Direction direction) {
         await().atMost(Duration.ofMinutes(3))
                 .ignoreException(UnreachableKafkaException.class)
                 .until(() -> checkGuard(stepName, direction), Optional::isEmpty);

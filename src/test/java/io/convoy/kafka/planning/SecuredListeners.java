@@ -96,7 +96,7 @@ public final class SecuredListeners {
                 writeSecret(key, settings().getOrDefault(key, ""));
             }
         } catch (Exception e) {
-            throw new AssertionError("No secrets for the lab", e);
+            throw new AssertionError("The lab's secrets cannot be created", e);
         }
     }
 
@@ -188,7 +188,7 @@ public final class SecuredListeners {
                 .inheritIO()
                 .start();
         if (keytool.waitFor() != 0) {
-            throw new AssertionError("keytool made no " + keyStoreFile);
+            throw new AssertionError("keytool could not create " + keyStoreFile);
         }
         KeyStore keyStore = KeyStore.getInstance("PKCS12");
         try (InputStream stream = new FileInputStream(path(keyStoreFile))) {

@@ -170,7 +170,7 @@ class ThrottledMoveIT {
     void aConvoyThatDiesLeavesItsThrottleToTheNextAndSaysThatItStands() {
         Outcome outcome = rig.pollUntil(rig.newReassignmentHandler(), THERE, Outcome.Waiting.class::isInstance);
 
-        assertThat(detail(outcome)).contains("throttled to 1MiB a second and broker");
+        assertThat(detail(outcome)).contains("throttled to 1MiB a second per broker");
         assertThat(rig.throttleLedger().findThrottle(rig.cluster().name()))
                 .hasValueSatisfying(held -> assertThat(held.run()).isEqualTo(StepDriver.RUN));
         rig.reconcileThrottle(Optional.of(new RunState.Running(0)));

@@ -69,7 +69,7 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
      */
     void retireDrainedSourceAfterLateWrites() throws Exception {
         GuardProbe guard = drainGuard();
-        guard.awaitConsent(RETIRE_STEP, Direction.FORWARD);
+        guard.awaitNoObjections(RETIRE_STEP, Direction.FORWARD);
         writeLateRecords();
         assertThat(guard.listObjections(RETIRE_STEP, Direction.FORWARD))
                 .containsExactly("group:slow", "topic:" + LATE_TOPIC, "topic:paid");
@@ -92,7 +92,7 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
 
     void retireMirroredSourceAfterLateWrites(MirrorMakerReconciler reconciler) throws Exception {
         GuardProbe guard = createProbe(new MirroredSourceGuard(rig.connections(), LAB_PROVISIONERS, reconciler));
-        guard.awaitConsent(RETIRE_STEP, Direction.FORWARD);
+        guard.awaitNoObjections(RETIRE_STEP, Direction.FORWARD);
         writeLateRecords();
         assertThat(guard.listObjections(RETIRE_STEP, Direction.FORWARD))
                 .containsExactly("topic:" + LATE_TOPIC, "topic:paid");

@@ -320,7 +320,7 @@ class ZooKeeperMoveIT {
                     .untilAsserted(() -> assertThat(guard.listObjections("clean-zookeeper", RunState.Direction.FORWARD))
                             .containsExactly("znode:/only-here"));
         }
-        guard.awaitConsent("clean-zookeeper", RunState.Direction.FORWARD);
+        guard.awaitNoObjections("clean-zookeeper", RunState.Direction.FORWARD);
 
         List<String> evidence =
                 rig.completeStep(new CleanMetadataHandler(), steps.findStep("clean-zookeeper", CleanMetadata.class));

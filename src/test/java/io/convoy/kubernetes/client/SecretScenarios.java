@@ -22,22 +22,22 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Resolves {@code kubernetes:} references on a real API server, as a service account that may get only some Secrets. */
 public final class SecretScenarios implements AutoCloseable {
 
-    private static final String ALLOWED = "convoy.secrets.kubernetes";
-    private static final String KUBECONFIG = "convoy.secrets.kubeconfig";
+    private static final String ALLOWED_SECRETS_PROPERTY = "convoy.secrets.kubernetes";
+    private static final String KUBECONFIG_PROPERTY = "convoy.secrets.kubeconfig";
     private static final String RBAC = "apis/rbac.authorization.k8s.io/v1";
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final LabKubernetesClient api;
 
     public SecretScenarios(KubernetesLab lab, Path directory) throws IOException {
         api = lab.oldCluster().api();
-        apply(LabResourceKind.SERVICE_ACCOUNT, "reader", "apiVersion: v1, kind: ServiceAccount");
-        apply(
+        applyResource(LabResourceKind.SERVICE_ACCOUNT, "reader", "apiVersion: v1, kind: ServiceAccount");
+        applyResource(
                 new LabResourceKind(RBAC, "roles"),
                 "reader",
                 "apiVersion: rbac.authorization.k8s.io/v1, kind: Role, rules: [{apiGroups: [''],"
                         + " resources: [secrets], verbs: [get], resourceNames: [app-login, app-missing, app-token, unlisted]}]");
-        apply(
+        applyResource(
                 new LabResourceKind(RBAC, "rolebindings"),
                 "reader",
                 "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding,"
@@ -50,16 +50,16 @@ public final class SecretScenarios implements AutoCloseable {
         Path kubeconfig = Files.writeString(
                 directory.resolve("kubeconfig"),
                 Files.readString(lab.kubeconfig()).replaceFirst("token: \"[^\"]*", "token: \"" + token));
-        System.setProperty(KUBECONFIG, kubeconfig.toString());
-        System.setProperty(ALLOWED, "orders/app-*");
+        System.setProperty(KUBECONFIG_PROPERTY, kubeconfig.toString());
+        System.setProperty(ALLOWED_SECRETS_PROPERTY, "orders/app-*");
         // The API server learns of a new role binding a moment after it has stored it.
-        await().atMost(LONGEST_WAIT).ignoreExceptions().until(() -> !ApiServerSecretStore.fetch("orders", "app-login")
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> !ApiServerSecretStore.fetch("orders", "app-login")
                 .isEmpty());
     }
 
     public void assertAllowedSecretsAreRead() {
-        assertThat(read("orders/app-login")).isEqualTo("ann:first-password");
-        assertThat(read("orders/app-login/password")).isEqualTo("first-password");
+        assertThat(readSecret("orders/app-login")).isEqualTo("ann:first-password");
+        assertThat(readSecret("orders/app-login/password")).isEqualTo("first-password");
         assertThat(new CredentialResolver(name -> "").resolveLogin(new SecretReference("kubernetes:orders/app-login")))
                 .isEqualTo(new Login("ann", "first-password"));
     }
@@ -78,14 +78,17 @@ public final class SecretScenarios implements AutoCloseable {
                         "orders/app-missing", "it does not exist",
                         "orders/app-token", "token of a service account",
                         "orders/app-login/passwd", "[password, username]")
-                .forEach((place, remedy) -> assertThatThrownBy(
-                                () -> new CredentialResolver(name -> "").resolveLogin(new SecretReference("kubernetes:" + place)))
+                .forEach((secretPath, remedy) -> assertThatThrownBy(
+                                () -> new CredentialResolver(name -> "").resolveLogin(new SecretReference("kubernetes:" + secretPath)))
                         .isInstanceOf(CredentialResolver.UnreadableSecretException.class)
                         .hasMessageContaining(remedy)
                         .hasMessageNotContaining("first-password"));
     }
 
-    /** Uses a cache of its own, whose clock the test advances. */
+    /**
+     * Asserts that a changed Secret is read again once its cached value has expired. The scenario uses its own cache,
+     * whose clock it advances.
+     */
     public void assertRotationIsPickedUp() throws IOException {
         AtomicLong nanos = new AtomicLong();
         CachingSecretReader reader = new CachingSecretReader(ApiServerSecretStore::fetch, nanos::get);
@@ -97,18 +100,18 @@ public final class SecretScenarios implements AutoCloseable {
         assertThat(reader.read("orders", "app-login")).containsEntry("password", "second-password");
     }
 
-    private static String read(String place) {
-        return new SecretReference("kubernetes:" + place).read(Map.of());
+    private static String readSecret(String secretPath) {
+        return new SecretReference("kubernetes:" + secretPath).read(Map.of());
     }
 
     private void putLogin(String name, String password) throws IOException {
-        apply(
+        applyResource(
                 LabResourceKind.SECRET,
                 name,
                 "apiVersion: v1, kind: Secret, stringData: {username: ann, password: " + password + "}");
     }
 
-    private void apply(LabResourceKind kind, String name, String fields) throws IOException {
+    private void applyResource(LabResourceKind kind, String name, String fields) throws IOException {
         api.apply(
                 kind.objectPath("orders", name),
                 "the-team",
@@ -117,7 +120,7 @@ public final class SecretScenarios implements AutoCloseable {
 
     @Override
     public void close() {
-        System.clearProperty(ALLOWED);
-        System.clearProperty(KUBECONFIG);
+        System.clearProperty(ALLOWED_SECRETS_PROPERTY);
+        System.clearProperty(KUBECONFIG_PROPERTY);
     }
 }

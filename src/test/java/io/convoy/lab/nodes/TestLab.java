@@ -28,10 +28,7 @@ public final class TestLab {
     public static final DatacenterLayout SOURCE = DatacenterLayout.firstDatacenter(CLUSTER.value(), "dc_old", "127.11.1", 3)
             .withSettings(Map.of("network_authorizer", "CassandraNetworkAuthorizer"));
 
-    /**
-     * The layout of the target datacenter. Start its nodes with {@link #lab()}{@code .cassandra(CLUSTER,
-     * TARGET.orders())} or with the provisioner.
-     */
+    /** The layout of the target datacenter. Start its nodes with {@link #startTarget} or with the provisioner. */
     public static final DatacenterLayout TARGET = SOURCE.additionalDatacenter("dc_new", "127.11.2", 3);
 
     private static @Nullable Lab lab;

@@ -46,7 +46,7 @@ public final class SampleValues {
         if (type instanceof Class<?> record && record.isRecord()) {
             return sampleRecord(record);
         }
-        throw new IllegalArgumentException("Say here what a sample of " + type + " is, so that its form is tested");
+        throw new IllegalArgumentException("Add a sample of " + type + " to SampleValues, so that its serialisation is tested");
     }
 
     private static Object sampleContainer(ParameterizedType type) {
@@ -61,7 +61,7 @@ public final class SampleValues {
         if (type.getRawType() == Map.class) {
             return Map.of("dc_old", element, "dc_new", element);
         }
-        throw new IllegalArgumentException("Say here what a sample of " + type + " is, so that its form is tested");
+        throw new IllegalArgumentException("Add a sample of " + type + " to SampleValues, so that its serialisation is tested");
     }
 
     private static Object sampleRecord(Class<?> record) {
@@ -76,7 +76,7 @@ public final class SampleValues {
             constructor.setAccessible(true);
             return constructor.newInstance(values);
         } catch (NoSuchMethodException | InstantiationException | IllegalAccessException e) {
-            throw new IllegalStateException("Every record has its canonical constructor", e);
+            throw new IllegalStateException("The record's canonical constructor cannot be called", e);
         } catch (InvocationTargetException e) {
             throw new IllegalArgumentException("No sample of " + record + " can be made", e);
         }

@@ -23,7 +23,7 @@ class BulkPreviewTest {
         BulkPreview seen = preview(Map.of("orders", STARTS_LATER, "clicks", MOVED, "views", STARTS_LATER));
 
         assertThat(seen.title()).isEqualTo("Hold 2 clusters");
-        assertThat(seen.listChangesSince(seen.seen())).isEmpty();
+        assertThat(seen.listChangesSince(seen.fingerprint())).isEmpty();
     }
 
     @Test
@@ -31,11 +31,11 @@ class BulkPreviewTest {
         BulkPreview seen = preview(Map.of("orders", STARTS_LATER, "clicks", STARTS_LATER));
         BulkPreview now = preview(Map.of("orders", MOVED, "views", STARTS_LATER));
 
-        assertThat(now.listChangesSince(seen.seen()))
+        assertThat(now.listChangesSince(seen.fingerprint()))
                 .containsExactlyInAnyOrder(
                         "orders: It has moved already",
-                        "views was not chosen then. It does not start",
-                        "clicks is no longer one of them");
+                        "views was not selected in the preview. It does not start",
+                        "clicks is no longer selected");
     }
 
     @Test

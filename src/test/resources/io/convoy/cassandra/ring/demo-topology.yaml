@@ -8,37 +8,37 @@ members:
     datacenter: dc_old
     rack: r1
     version: 5.0.9
-    up: true
+    isUp: true
     mode: NORMAL
     tokens: 4
     load: 104.2MiB
     diskFree: 20GiB
     activities: []
-    rebuildMemory: []
+    streamedKeyspaces: []
   - address: 127.1.1.2
     hostId: 6f0b6a5e-0000-4000-8000-000000000002
     datacenter: dc_old
     rack: r2
     version: 5.0.9
-    up: true
+    isUp: true
     mode: NORMAL
     tokens: 4
     load: 103.8MiB
     diskFree: 20GiB
     activities: []
-    rebuildMemory: []
+    streamedKeyspaces: []
   - address: 127.1.1.3
     hostId: 6f0b6a5e-0000-4000-8000-000000000003
     datacenter: dc_old
     rack: r3
     version: 5.0.9
-    up: true
+    isUp: true
     mode: NORMAL
     tokens: 4
     load: 104.1MiB
     diskFree: 20GiB
     activities: []
-    rebuildMemory: []
+    streamedKeyspaces: []
 keyspaces:
   - name: system_auth
     replication: {strategy: NetworkTopologyStrategy, factors: {dc_old: 3}}
@@ -82,13 +82,13 @@ superusers: [cassandra, operator]
 clients:
   - {node: 127.1.1.1, client: 127.0.0.1, port: 40112, username: application, driver: "DataStax Java driver", application: "", requests: 5120, superuser: false}
   - {node: 127.1.1.2, client: 127.0.0.1, port: 40118, username: application, driver: "DataStax Java driver", application: "", requests: 4988, superuser: false}
-habits: {over: PT1M, lately: {}, everything: {}, tools: {names: [], keyspaces: []}}
-wholeFiles: true
-data: {archive: 6MiB, customers: 110MiB, orders: 290MiB, scratch: 1MiB}
+clientUsage: {over: PT1M, lately: {}, everything: {}, tools: {names: [], keyspaces: []}}
+streamsEntireSstables: true
+sizeByKeyspace: {archive: 6MiB, customers: 110MiB, orders: 290MiB, scratch: 1MiB}
 configuration:
   settings:
     127.1.1.1:
-      otherKeys: []
+      unsetKeys: []
       values:
         authenticator: PasswordAuthenticator
         authorizer: CassandraAuthorizer
@@ -115,7 +115,7 @@ configuration:
         listen_address: 127.1.1.1
   cqlFailures: {}
   jmxFailures: {}
-  limitedRoles: {}
+  datacentersByRestrictedRole: {}
   tokens: []
-  ownPasswordMissing: false
+  convoyPasswordMissing: false
   defaultRoleMissing: false

@@ -17,12 +17,12 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 /** Lists a run's drift: the changes that were made to its cluster outside the run. */
 @Path("/api/v1/runs/{id}/changes")
 @Blocking
-class ChangesResource {
+class DriftResource {
 
     private final RunService runs;
     private final ReportedDrift drift;
 
-    ChangesResource(RunService runs, ReportedDrift drift) {
+    DriftResource(RunService runs, ReportedDrift drift) {
         this.runs = runs;
         this.drift = drift;
     }

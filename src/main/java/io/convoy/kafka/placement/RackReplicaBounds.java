@@ -4,7 +4,7 @@ package io.convoy.kafka.placement;
  * Computes the minimum and maximum number of a partition's replicas in each rack, if they are spread as widely as the
  * racks allow.
  */
-record RackSpread(BrokerIndex brokerIndex, int replicationFactor) {
+record RackReplicaBounds(BrokerIndex brokerIndex, int replicationFactor) {
 
     int minReplicas(int rack) {
         return Math.min(brokerIndex.brokersInRack(rack).size(), replicasPerRack());

@@ -12,14 +12,14 @@ import java.util.stream.IntStream;
  * Distributes a number of nodes over racks as Kubernetes operators and providers do: as evenly as possible, with the
  * remainder in the first racks.
  */
-public record RackSpread(int nodes, List<String> racks) {
+public record NodeDistribution(int nodes, List<String> racks) {
 
     /**
      * Distributes nodes over racks of which only the number is known, usually from the replication factor. The racks
      * are named {@code rack1}, {@code rack2} and so on.
      */
-    public static RackSpread overUnnamedRacks(int nodes, int rackCount) {
-        return new RackSpread(
+    public static NodeDistribution overUnnamedRacks(int nodes, int rackCount) {
+        return new NodeDistribution(
                 nodes,
                 IntStream.rangeClosed(1, Math.min(Math.max(1, rackCount), Math.max(1, Math.min(nodes, 100))))
                         .mapToObj(number -> "rack" + number)
@@ -31,12 +31,12 @@ public record RackSpread(int nodes, List<String> racks) {
      *
      * @param fillCommonColumns sets the columns that are the same for all racks
      */
-    public void addRows(FactCollector collector, SourceLocation place, Consumer<FactRow> fillCommonColumns) {
+    public void addRows(FactCollector collector, SourceLocation location, Consumer<FactRow> fillCommonColumns) {
         for (int i = 0; i < racks.size(); i++) {
             int nodesInRack = nodes / racks.size() + (i < nodes % racks.size() ? 1 : 0);
             if (nodesInRack > 0) {
                 FactRow row =
-                        FactRow.fromTool(place).with(Column.RACK, racks.get(i)).with(Column.NODES, String.valueOf(nodesInRack));
+                        FactRow.fromTool(location).with(Column.RACK, racks.get(i)).with(Column.NODES, String.valueOf(nodesInRack));
                 fillCommonColumns.accept(row);
                 collector.add(row);
             }

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Skips one cluster of the program, or starts a skipped or rolled-back cluster again. */
 @Path("/api/v1/clusters/{name}")
 @Blocking
-class ChoiceResource {
+class ClusterSkipResource {
 
-    private final ClusterSkipService choices;
+    private final ClusterSkipService skipService;
     private final InventoryStore inventory;
     private final CallerIdentity caller;
     private final FourEyesPolicy fourEyes;
 
-    ChoiceResource(ClusterSkipService choices, InventoryStore inventory, CallerIdentity caller, FourEyesPolicy fourEyes) {
-        this.choices = choices;
+    ClusterSkipResource(ClusterSkipService skipService, InventoryStore inventory, CallerIdentity caller, FourEyesPolicy fourEyes) {
+        this.skipService = skipService;
         this.inventory = inventory;
         this.caller = caller;
         this.fourEyes = fourEyes;
@@ -46,7 +46,7 @@ class ChoiceResource {
         if (request == null || request.reason() == null) {
             throw Refusal.invalidAt("/reason", "A reason is required to skip a cluster: {\"reason\": …}");
         }
-        choices.skipCluster(name, request.reason(), caller.actor());
+        skipService.skipCluster(name, request.reason(), caller.actor());
     }
 
     /**
@@ -59,6 +59,6 @@ class ChoiceResource {
     public void retryCluster(@PathParam("name") ClusterName name) {
         inventory.get(name);
         fourEyes.checkStart(() -> List.of(name));
-        choices.retryCluster(name, caller.actor());
+        skipService.retryCluster(name, caller.actor());
     }
 }

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the server's answers into the API's records.
+ * Deserialises the server's responses into the API's records.
  *
- * <p>The server may be older or newer than this client: unknown fields are ignored, and a missing list or map is empty. Output for
- * scripts is written from the answer itself, so that it keeps the fields that this client does not know.
+ * <p>The server may be older or newer than this client: unknown fields are ignored, and a missing list or map is empty.
+ * Output for scripts is written from the raw response, so that it keeps the fields that this client does not know.
  */
-public final class Answers {
+public final class ApiResponses {
 
     private static final JsonSetter.Value EMPTY_IF_MISSING = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -36,11 +36,11 @@ public final class Answers {
             .addHandler(new RawValueReader())
             .build();
 
-    private Answers() {}
+    private ApiResponses() {}
 
-    public static <T> T read(JsonNode answer, Class<T> type) {
+    public static <T> T read(JsonNode response, Class<T> type) {
         try {
-            return JSON.treeToValue(answer, type);
+            return JSON.treeToValue(response, type);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(
                     "The server's answer is not a valid " + type.getSimpleName() + ": " + e.getOriginalMessage()
