@@ -31,8 +31,8 @@ class ArchitectureTest {
             Map.entry("database", Set.of()),
             Map.entry("audit", Set.of("base", "database")),
             Map.entry("identity", Set.of("base", "audit")),
-            Map.entry("inventory", Set.of("base", "audit")),
-            Map.entry("plan", Set.of("base", "inventory", "audit")),
+            Map.entry("inventory", Set.of("base", "database", "audit")),
+            Map.entry("plan", Set.of("base", "database", "inventory", "audit")),
             Map.entry("hooks", Set.of("base", "database", "inventory", "audit")),
             Map.entry("nodestatus", Set.of("base", "database", "inventory", "hooks")),
             Map.entry("execution", Set.of("base", "database", "inventory", "plan", "hooks", "audit")),
@@ -151,8 +151,8 @@ class ArchitectureTest {
                             "simulation",
                             "history")));
 
-    /** Foreign libraries that only these packages may speak to. */
-    private static final Map<String, Set<String>> AT_HOME = Map.ofEntries(
+    /** The packages that may use each library. */
+    private static final Map<String, Set<String>> LIBRARY_USERS = Map.ofEntries(
             Map.entry("com.datastax.oss.driver..", Set.of("cassandra", "lab")),
             Map.entry("javax.management..", Set.of("jmx", "cassandra", "kafka", "lab")),
             Map.entry("jakarta.ws.rs..", Set.of("api", "ui")),
@@ -201,7 +201,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyRoomImportsOnlyWhatItsTableAllows() {
+    void everySubpackageImportsOnlyWhatItsTableAllows() {
         Set<String> violations = new TreeSet<>();
         for (JavaClass from : CONVOY) {
             from.getDirectDependenciesFromSelf().stream()
@@ -215,18 +215,18 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyRoomIsInItsTable() {
-        assertThat(CONVOY.stream().map(PackageRules::packageOf).filter(room -> room.contains(".")))
+    void everySubpackageIsInItsTable() {
+        assertThat(CONVOY.stream().map(PackageRules::packageOf).filter(name -> name.contains(".")))
                 .allMatch(PackageRules.ALLOWED_IMPORTS::containsKey);
     }
 
     @Test
-    void roomsHaveNoCycles() {
+    void subpackagesHaveNoCycles() {
         slices().matching("io.convoy.(*).(*)..").should().beFreeOfCycles().check(CONVOY);
     }
 
     @Test
-    void pureRoomsKnowNeitherClocksNorFilesNorFrameworks() {
+    void purePackagesKnowNeitherClocksNorFilesNorFrameworks() {
         String[] pure = PackageRules.PURE_PACKAGES.stream().map(ROOT::concat).toArray(String[]::new);
         classes()
                 .that()
@@ -252,8 +252,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void foreignLibrariesAreAtHomeInOnePackage() {
-        AT_HOME.forEach((library, homes) -> {
+    void foreignLibrariesAreUsedOnlyByTheirPackages() {
+        LIBRARY_USERS.forEach((library, homes) -> {
             List<String> others = new ArrayList<>(MAY_IMPORT.keySet());
             others.removeAll(homes);
             noClasses()

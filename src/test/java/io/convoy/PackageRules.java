@@ -56,8 +56,8 @@ final class PackageRules {
             simulation.forecast       run
             wave.store
             wave.admission            store
-            wave.people               store admission
-            wave.timeline             admission people
+            wave.service              store admission
+            wave.timeline             admission service
             wave.today                admission
             provision.files
             provision.adapters        files

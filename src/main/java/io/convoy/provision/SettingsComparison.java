@@ -1,7 +1,7 @@
 package io.convoy.provision;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import java.time.Duration;
 import java.util.ArrayList;

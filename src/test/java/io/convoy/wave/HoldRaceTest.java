@@ -17,7 +17,7 @@ import io.convoy.execution.triggers.RunTriggers;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.admission.WaveService;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Clock;

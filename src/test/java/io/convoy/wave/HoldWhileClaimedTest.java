@@ -12,7 +12,7 @@ import io.convoy.execution.engine.RunLedger;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.persistence.EntityManager;

@@ -8,7 +8,7 @@ import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.output.Narrator;
 import io.convoy.cli.output.ProgressBoard;
 import io.convoy.cli.output.RunView;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.convoy.api.runs.RunSummary;
 import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.RunView;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

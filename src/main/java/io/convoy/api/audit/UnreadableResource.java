@@ -2,8 +2,8 @@ package io.convoy.api.audit;
 
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
-import io.convoy.audit.UnreadableRowRegistry;
-import io.convoy.audit.Unreadable;
+import io.convoy.database.UnreadableRowRegistry;
+import io.convoy.database.Unreadable;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;

@@ -7,7 +7,7 @@ import io.convoy.identity.roles.FleetLocation;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.wave.people.ProgramService;
+import io.convoy.wave.service.ProgramService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashSet;
 import java.util.Map;

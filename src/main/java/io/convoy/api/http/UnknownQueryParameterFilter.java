@@ -1,6 +1,6 @@
 package io.convoy.api.http;
 
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.container.ContainerRequestContext;

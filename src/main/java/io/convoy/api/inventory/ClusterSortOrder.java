@@ -1,7 +1,7 @@
 package io.convoy.api.inventory;
 
 import io.convoy.base.Refusal;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.convoy.api.http.CallerPermissions;
 import io.convoy.execution.engine.RunService;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.people.ProgramService;
+import io.convoy.wave.service.ProgramService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 

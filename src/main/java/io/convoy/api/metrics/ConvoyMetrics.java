@@ -1,13 +1,13 @@
 package io.convoy.api.metrics;
 
 import io.convoy.api.inventory.RunStateNames;
-import io.convoy.audit.UnreadableRowRegistry;
+import io.convoy.database.UnreadableRowRegistry;
 import io.convoy.execution.scheduler.RunStatistics;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.program.decide.LimitUse;
-import io.convoy.wave.people.HoldService;
-import io.convoy.wave.people.ProgramProgress;
+import io.convoy.wave.service.HoldService;
+import io.convoy.wave.service.ProgramProgress;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

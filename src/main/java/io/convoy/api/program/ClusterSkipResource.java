@@ -7,7 +7,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.people.ClusterSkipService;
+import io.convoy.wave.service.ClusterSkipService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;

@@ -3,7 +3,7 @@ package io.convoy.api.program;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
 import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.wave.people.ForecastService;
+import io.convoy.wave.service.ForecastService;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.convoy.api.program;
 
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
-import io.convoy.wave.people.ForecastService;
+import io.convoy.wave.service.ForecastService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
 import io.convoy.program.decide.Hold;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import io.convoy.api.http.BooleanQueryParameter;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

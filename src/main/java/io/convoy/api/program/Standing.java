@@ -1,6 +1,6 @@
 package io.convoy.api.program;
 
-import io.convoy.wave.people.WorkWindow;
+import io.convoy.wave.service.WorkWindow;
 import java.util.List;
 
 /** A cluster's window, and the holds on it, its wave, its region or the program. */

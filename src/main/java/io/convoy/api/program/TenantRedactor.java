@@ -4,7 +4,7 @@ import io.convoy.api.http.CallerPermissions;
 import io.convoy.wave.admission.WaveReports.ClusterReport;
 import io.convoy.wave.admission.WaveReports.Waits;
 import io.convoy.wave.admission.WaveReports.WaveReport;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import io.convoy.wave.timeline.Timeline;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.form.ProgramSerializer;
-import io.convoy.wave.people.ProgramVersions;
+import io.convoy.wave.service.ProgramVersions;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

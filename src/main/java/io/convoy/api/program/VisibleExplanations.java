@@ -3,8 +3,8 @@ package io.convoy.api.program;
 import io.convoy.api.http.CallerPermissions;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.people.Explanation;
-import io.convoy.wave.people.ClusterExplainer;
+import io.convoy.wave.service.Explanation;
+import io.convoy.wave.service.ClusterExplainer;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**

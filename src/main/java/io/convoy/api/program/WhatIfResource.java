@@ -8,7 +8,7 @@ import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.form.ProgramProblemLocator;
 import io.convoy.program.model.Program;
 import io.convoy.simulation.forecast.LimitCost;
-import io.convoy.wave.people.ProgramService;
+import io.convoy.wave.service.ProgramService;
 import io.convoy.wave.timeline.Trial;
 import io.convoy.wave.timeline.WhatIfService;
 import io.smallrye.common.annotation.Blocking;

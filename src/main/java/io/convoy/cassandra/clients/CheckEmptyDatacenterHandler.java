@@ -5,7 +5,7 @@ import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;

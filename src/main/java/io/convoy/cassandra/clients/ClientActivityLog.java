@@ -5,7 +5,7 @@ import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -10,7 +10,7 @@ import io.convoy.cassandra.settings.TokenOwnership;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckOwnership;
 import jakarta.inject.Singleton;
 import java.time.Duration;

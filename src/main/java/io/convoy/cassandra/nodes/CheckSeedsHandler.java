@@ -12,7 +12,7 @@ import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckSeeds;
 import jakarta.inject.Singleton;
 import java.time.Duration;

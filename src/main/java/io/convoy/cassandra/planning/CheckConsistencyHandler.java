@@ -12,7 +12,7 @@ import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;

@@ -2,7 +2,7 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

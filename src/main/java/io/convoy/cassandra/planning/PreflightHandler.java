@@ -7,7 +7,7 @@ import io.convoy.cassandra.ring.TopologySource;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.Preflight;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;

@@ -4,7 +4,7 @@ import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.TargetSettings;
 import io.convoy.cassandra.preflight.WorkRates;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;

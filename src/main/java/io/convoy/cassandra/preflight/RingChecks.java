@@ -5,7 +5,7 @@ import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.Finding;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.TokenLayout;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlannedNode;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
 import jakarta.inject.Singleton;
 import java.time.Duration;

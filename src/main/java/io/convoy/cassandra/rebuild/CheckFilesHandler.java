@@ -14,7 +14,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
 import jakarta.inject.Singleton;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import jakarta.inject.Singleton;
 import java.time.Duration;

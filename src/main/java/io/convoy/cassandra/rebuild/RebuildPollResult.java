@@ -4,7 +4,7 @@ import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.NodeBackoff;
 import io.convoy.cassandra.streams.RebuildPlan;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

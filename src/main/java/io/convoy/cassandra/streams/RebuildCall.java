@@ -1,7 +1,7 @@
 package io.convoy.cassandra.streams;
 
 import io.convoy.cassandra.model.TokenRange;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

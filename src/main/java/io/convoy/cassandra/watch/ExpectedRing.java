@@ -4,7 +4,7 @@ import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;

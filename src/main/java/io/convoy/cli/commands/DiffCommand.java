@@ -15,7 +15,7 @@ import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.PlanDifferenceFormatter;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.program.form.ProgramSerializer;
-import io.convoy.wave.people.ProgramVersions;
+import io.convoy.wave.service.ProgramVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

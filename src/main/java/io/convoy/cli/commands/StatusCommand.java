@@ -3,7 +3,7 @@ package io.convoy.cli.commands;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.NodeStatusBody;
-import io.convoy.audit.Unreadable;
+import io.convoy.database.Unreadable;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.PagedListReader;

@@ -1,6 +1,6 @@
 package io.convoy.cli.output;
 
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 

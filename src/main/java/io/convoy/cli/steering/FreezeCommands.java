@@ -9,7 +9,7 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.TimestampFormatter;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.TimestampFormatter;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;

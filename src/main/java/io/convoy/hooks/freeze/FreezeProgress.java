@@ -2,7 +2,7 @@ package io.convoy.hooks.freeze;
 
 import io.convoy.base.DurationText;
 import io.convoy.hooks.permits.Permit;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.List;
 import java.util.stream.Collectors;
 

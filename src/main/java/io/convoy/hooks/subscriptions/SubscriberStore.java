@@ -1,7 +1,7 @@
 package io.convoy.hooks.subscriptions;
 
-import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRowSource;
+import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowSource;
 import io.convoy.base.SecretReference;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;

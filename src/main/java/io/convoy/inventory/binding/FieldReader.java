@@ -4,7 +4,7 @@ import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Quoted;

@@ -3,7 +3,7 @@ package io.convoy.inventory.binding;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.YamlTreeParser;
 import io.convoy.inventory.gathering.Column;

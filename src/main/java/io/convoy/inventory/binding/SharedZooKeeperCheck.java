@@ -1,7 +1,7 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.ClusterKind;

@@ -7,7 +7,7 @@ import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.NumberParser;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Provisioning;

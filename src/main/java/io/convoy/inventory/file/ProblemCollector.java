@@ -2,7 +2,7 @@ package io.convoy.inventory.file;
 
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.convoy.inventory.gathering;
 
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

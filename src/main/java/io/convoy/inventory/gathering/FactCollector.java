@@ -7,7 +7,7 @@ import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

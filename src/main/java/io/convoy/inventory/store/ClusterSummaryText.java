@@ -2,7 +2,7 @@ package io.convoy.inventory.store;
 
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.stream.Collectors;
 
 /**

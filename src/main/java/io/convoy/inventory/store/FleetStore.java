@@ -1,6 +1,6 @@
 package io.convoy.inventory.store;
 
-import io.convoy.audit.PartialReadResult;
+import io.convoy.database.PartialReadResult;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.document.FieldChange;

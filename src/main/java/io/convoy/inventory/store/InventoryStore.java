@@ -1,8 +1,8 @@
 package io.convoy.inventory.store;
 
-import io.convoy.audit.PartialReadResult;
-import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRowSource;
+import io.convoy.database.PartialReadResult;
+import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowSource;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;

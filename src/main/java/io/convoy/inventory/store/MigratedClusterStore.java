@@ -1,7 +1,7 @@
 package io.convoy.inventory.store;
 
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.PartialReadResult;
+import io.convoy.database.PartialReadResult;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.document.ClusterDocument;

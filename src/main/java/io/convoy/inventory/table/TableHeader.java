@@ -1,6 +1,6 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.gathering.Column;

@@ -5,7 +5,7 @@ import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.convoy.kafka.brokers;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.model.Node;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;

@@ -1,6 +1,6 @@
 package io.convoy.kafka.clients;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.convoy.kafka.config;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;

@@ -6,7 +6,7 @@ import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.clients.ProducerReader;
 import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.KafkaStep.LeaveClients;

@@ -2,7 +2,7 @@ package io.convoy.kafka.measurements;
 
 import io.convoy.base.DurationText;
 import io.convoy.execution.notes.Measurement;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import io.convoy.kafka.measurements.TopicComparison.Change;
 import io.convoy.kafka.model.MigrationBlocker;

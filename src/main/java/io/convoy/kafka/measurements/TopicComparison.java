@@ -1,6 +1,6 @@
 package io.convoy.kafka.measurements;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.model.MigrationBlocker;
 import java.util.Arrays;
 import java.util.EnumMap;

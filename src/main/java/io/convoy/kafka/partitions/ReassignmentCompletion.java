@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;

@@ -2,7 +2,7 @@ package io.convoy.kafka.planning;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.twoclusters.MirrorSettings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.plan.model.Finding;

@@ -1,6 +1,6 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.managed.ManagedServiceFindings;
 import io.convoy.kafka.managed.ServiceIndicators;
 import io.convoy.kafka.model.InternalTopics;

@@ -1,7 +1,7 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.Cutover;
 import io.convoy.kafka.config.RetirementSteps;

@@ -1,6 +1,6 @@
 package io.convoy.kafka.reassignment;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.MigrationBlocker;

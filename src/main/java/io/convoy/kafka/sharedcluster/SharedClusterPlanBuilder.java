@@ -1,7 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.base.ByteSize;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.RetirementSteps;
 import io.convoy.kafka.measurements.MeasurementSteps;

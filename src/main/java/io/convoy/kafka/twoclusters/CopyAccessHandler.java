@@ -3,7 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.client.AccessAdmin;
 import io.convoy.kafka.client.AccessRules;
 import io.convoy.kafka.client.KafkaConnections;

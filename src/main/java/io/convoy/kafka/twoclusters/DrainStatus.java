@@ -1,7 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.Progress;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.client.LogReader;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;

@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;

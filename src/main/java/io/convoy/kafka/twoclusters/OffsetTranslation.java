@@ -1,7 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.base.Digest;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.ConsumptionSnapshot;

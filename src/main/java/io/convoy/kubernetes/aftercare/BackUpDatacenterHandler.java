@@ -6,7 +6,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;

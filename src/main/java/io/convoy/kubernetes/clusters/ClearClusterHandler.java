@@ -3,7 +3,7 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesSides;

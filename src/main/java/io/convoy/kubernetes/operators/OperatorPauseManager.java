@@ -2,7 +2,7 @@ package io.convoy.kubernetes.operators;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;

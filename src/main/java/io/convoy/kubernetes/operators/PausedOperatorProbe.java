@@ -4,7 +4,7 @@ import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;

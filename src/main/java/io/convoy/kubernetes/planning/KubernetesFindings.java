@@ -1,6 +1,6 @@
 package io.convoy.kubernetes.planning;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.GitOpsOwner;
 import io.convoy.kubernetes.model.K8ssandraCluster;

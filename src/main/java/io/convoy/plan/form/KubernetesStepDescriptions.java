@@ -3,7 +3,7 @@ package io.convoy.plan.form;
 import static io.convoy.plan.form.StepPhrases.code;
 import static io.convoy.plan.form.StepPhrases.codes;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;

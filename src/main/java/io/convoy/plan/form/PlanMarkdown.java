@@ -2,7 +2,7 @@ package io.convoy.plan.form;
 
 import io.convoy.base.Digest;
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Finding;

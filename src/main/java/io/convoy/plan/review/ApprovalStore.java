@@ -1,6 +1,6 @@
 package io.convoy.plan.review;
 
-import io.convoy.audit.PartialReadResult;
+import io.convoy.database.PartialReadResult;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;

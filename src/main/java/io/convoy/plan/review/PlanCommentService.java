@@ -6,7 +6,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;

@@ -6,7 +6,7 @@ import io.convoy.base.Digest;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.plan.model.ChangePlan;

@@ -1,6 +1,6 @@
 package io.convoy.plan.review;
 
-import io.convoy.audit.Unreadable;
+import io.convoy.database.Unreadable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

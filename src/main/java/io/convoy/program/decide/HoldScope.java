@@ -2,7 +2,7 @@ package io.convoy.program.decide;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;

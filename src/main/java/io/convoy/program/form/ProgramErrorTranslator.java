@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.program.selection.Selector;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.convoy.program.form;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.program.decide.DependencyGraph;
 import io.convoy.program.model.FailureLimit;
 import io.convoy.program.model.Limit;

@@ -2,7 +2,7 @@ package io.convoy.program.form;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import io.convoy.program.model.Limit;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Dimension;

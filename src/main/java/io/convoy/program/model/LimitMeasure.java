@@ -1,6 +1,6 @@
 package io.convoy.program.model;
 
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.SchedulingSubject;
 

@@ -1,7 +1,7 @@
 package io.convoy.provision.adapters;
 
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;

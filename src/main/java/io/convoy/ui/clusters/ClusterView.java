@@ -12,7 +12,7 @@ import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.ui.page.PageView;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

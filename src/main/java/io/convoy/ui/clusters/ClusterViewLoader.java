@@ -8,7 +8,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.NodeStatusService;
 import io.convoy.plan.review.PlanService;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;

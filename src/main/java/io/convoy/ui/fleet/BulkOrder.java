@@ -4,7 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.FleetLocation;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.program.model.Wave;
 import java.util.Arrays;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.convoy.program.decide.WaveState;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.admission.WaveReports.ClusterReport;
 import io.convoy.wave.admission.WaveReports.WaveReport;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
-import io.convoy.wave.people.ProgramService;
+import io.convoy.wave.service.ProgramService;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;

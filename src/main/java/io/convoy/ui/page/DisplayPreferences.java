@@ -1,7 +1,7 @@
 package io.convoy.ui.page;
 
 import io.convoy.base.Refusal;
-import io.convoy.inventory.file.NearestWord;
+import io.convoy.base.NearestWord;
 import jakarta.ws.rs.core.NewCookie;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -10,7 +10,7 @@ import io.convoy.program.times.Span;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.Section;
-import io.convoy.wave.people.ProgramProgress;
+import io.convoy.wave.service.ProgramProgress;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Wave;
 import io.convoy.wave.timeline.TrendStore;

@@ -6,7 +6,7 @@ import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.convoy.ui.today;
 
 import io.convoy.api.program.AgendaBody;
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Plurals;
+import io.convoy.base.Plurals;
 import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.StateStyle;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.Unreadable;
+import io.convoy.database.Unreadable;
 import io.convoy.program.form.StoredProgram;
 import io.convoy.program.model.Program;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -18,7 +18,7 @@ import io.convoy.simulation.forecast.ExpectedSchedule;
 import io.convoy.simulation.forecast.TimePercentiles;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.admission.WaveReports.Waits;
-import io.convoy.wave.people.ForecastSnapshot;
+import io.convoy.wave.service.ForecastSnapshot;
 import io.convoy.wave.timeline.Timeline.Bar;
 import io.convoy.wave.timeline.Timeline.Lane;
 import io.convoy.wave.timeline.Timeline.Outcome;

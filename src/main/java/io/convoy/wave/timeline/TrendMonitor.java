@@ -1,7 +1,7 @@
 package io.convoy.wave.timeline;
 
 import io.convoy.wave.admission.WaveReports;
-import io.convoy.wave.people.ProgramProgress;
+import io.convoy.wave.service.ProgramProgress;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;

@@ -4,7 +4,7 @@ import io.convoy.program.form.LineChange;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.simulation.forecast.TimePercentiles;
-import io.convoy.wave.people.ForecastSnapshot;
+import io.convoy.wave.service.ForecastSnapshot;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import java.time.Duration;
 import java.util.Comparator;

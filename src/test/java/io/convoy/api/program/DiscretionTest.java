@@ -3,7 +3,7 @@ package io.convoy.api.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
-import io.convoy.wave.people.Explanation;
+import io.convoy.wave.service.Explanation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -1,5 +1,6 @@
 package io.convoy.inventory.file;
 
+import io.convoy.base.NearestWord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

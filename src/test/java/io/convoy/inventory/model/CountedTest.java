@@ -1,5 +1,6 @@
 package io.convoy.inventory.model;
 
+import io.convoy.base.Plurals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

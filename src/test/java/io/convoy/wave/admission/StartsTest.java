@@ -11,7 +11,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.execution.run.RunState;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.PretendedFleet;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;

@@ -22,7 +22,7 @@ import io.convoy.plan.model.Step;
 import io.convoy.plan.model.Undo;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.PretendedFleet;
-import io.convoy.wave.people.HoldService;
+import io.convoy.wave.service.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Clock;

@@ -12,7 +12,7 @@ import io.convoy.simulation.run.Program2023;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
-import io.convoy.wave.people.SimulationStart;
+import io.convoy.wave.service.SimulationStart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

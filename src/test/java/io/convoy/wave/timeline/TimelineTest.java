@@ -8,7 +8,7 @@ import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.times.Span;
 import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
-import io.convoy.wave.people.SimulationStart;
+import io.convoy.wave.service.SimulationStart;
 import io.convoy.wave.timeline.CalendarEntry.Kind;
 import io.convoy.wave.timeline.Timeline.Progress;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import static io.convoy.wave.PretendedFleet.ANN;
 import static io.convoy.wave.PretendedFleet.inTransaction;

@@ -1,4 +1,4 @@
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;

@@ -1,5 +1,7 @@
-package io.convoy.audit;
+package io.convoy.database;
 
+import io.convoy.database.UnreadableRowSource;
+import io.convoy.database.Unreadable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;

@@ -1,5 +1,6 @@
-package io.convoy.audit;
+package io.convoy.database;
 
+import io.convoy.database.Unreadable;
 import io.convoy.database.DatabaseFailure;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,4 +1,4 @@
-package io.convoy.inventory.file;
+package io.convoy.base;
 
 import java.util.Collection;
 import java.util.Comparator;

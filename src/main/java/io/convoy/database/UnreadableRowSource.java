@@ -1,5 +1,6 @@
-package io.convoy.audit;
+package io.convoy.database;
 
+import io.convoy.database.Unreadable;
 import java.util.List;
 
 /** Reports the unreadable rows in a feature's tables. Each feature that stores rows has one implementation. */

@@ -1,4 +1,4 @@
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

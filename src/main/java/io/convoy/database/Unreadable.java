@@ -1,4 +1,4 @@
-package io.convoy.audit;
+package io.convoy.database;
 
 /**
  * A database row that cannot be read. Convoy skips it and continues with the other rows.

@@ -1,4 +1,4 @@
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;

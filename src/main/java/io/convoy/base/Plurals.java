@@ -1,4 +1,4 @@
-package io.convoy.inventory.model;
+package io.convoy.base;
 
 /** Formats a count with the matching form of a noun, as in {@code 1 node} and {@code 3 nodes}. */
 public final class Plurals {

@@ -1,4 +1,4 @@
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;

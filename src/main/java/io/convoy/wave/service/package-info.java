@@ -3,6 +3,6 @@
  * {@link ProgramService}.
  */
 @NullMarked
-package io.convoy.wave.people;
+package io.convoy.wave.service;
 
 import org.jspecify.annotations.NullMarked;
