@@ -33,7 +33,7 @@
     <biweekly.version>0.6.8</biweekly.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <lib-recur.version>0.17.1</lib-recur.version>
-    <!-- That of the Quarkus BOM, which manages its API. -->
+    <!-- This must equal the version of the CloudEvents API in the Quarkus BOM. -->
     <cloudevents.version>3.0.0</cloudevents.version>
     <!-- templates/layout.html names this version too. -->
     <htmx.version>2.0.10</htmx.version>
@@ -248,7 +248,7 @@
       <version>${java-diff-utils.version}</version>
     </dependency>
     <dependency>
-      <!-- Says the same of calendars as biweekly does, or a test fails. -->
+      <!-- Tests compare the recurrences that biweekly computes with those of this library. -->
       <groupId>org.dmfs</groupId>
       <artifactId>lib-recur</artifactId>
       <version>${lib-recur.version}</version>
@@ -260,7 +260,7 @@
       <version>${cloudevents.version}</version>
     </dependency>
     <dependency>
-      <!-- From here on: what Convoy uses itself and others would bring along anyway. -->
+      <!-- Convoy uses the following transitive dependencies directly. -->
       <groupId>com.cronutils</groupId>
       <artifactId>cron-utils</artifactId>
     </dependency>
@@ -326,7 +326,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Only for the script in it, which checks pages for people who do not see or hear them. -->
+      <!-- Tests use only its script, which checks the accessibility of pages. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
       <version>4.11.0</version>
@@ -453,7 +453,7 @@
         <configuration>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
-            <!-- Tests keep their secrets where they like; SecretRulesTest has the usual rules. -->
+            <!-- Tests may keep secrets anywhere; SecretRulesTest has the usual rules. -->
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
           </systemPropertyVariables>
@@ -475,7 +475,7 @@
         <configuration>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
-            <!-- Tests keep their secrets where they like; SecretRulesTest has the usual rules. -->
+            <!-- Tests may keep secrets anywhere; SecretRulesTest has the usual rules. -->
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
             <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>

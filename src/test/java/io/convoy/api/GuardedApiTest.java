@@ -104,7 +104,7 @@ class GuardedApiTest {
         tokens.listAll().forEach(token -> tokens.revoke(token.id(), ANN));
 
         assertThat(people.findMissingOperators(cluster))
-                .hasValueSatisfying(said -> assertThat(said).contains("Nobody can answer its step 010-ask"));
+                .hasValueSatisfying(said -> assertThat(said).contains("No token holder can answer its step 010-ask"));
     }
 
     @Test

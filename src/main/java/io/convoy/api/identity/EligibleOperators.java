@@ -61,7 +61,7 @@ record EligibleOperators(List<TokenHolder> holders, FleetLocation clusterScopes,
                         excludedActor.filter(actor -> actor.person().equals(person)).isEmpty());
         return hasEligibleHolder
                 ? Optional.empty()
-                : Optional.of("Nobody can " + action + ": "
+                : Optional.of("No token holder can " + action + ": "
                         + excludedActor.map(actor -> "that takes a second person besides " + actor.person())
                                 .orElse("no token allows " + permission + " here")
                         + ". Create one: ./convoy token create NAME --role " + role);

@@ -101,7 +101,7 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         downNodes.forEach(failures::remove);
         Outcome outcome = evaluateQuietPeriod(listObstacles(new NodeResponses<>(deliverableHints, failures), List.of()), memory, now);
         return outcome instanceof Outcome.Done && !downNodes.isEmpty()
-                ? Outcome.done("No hint for another node was left, but nobody waited for " + String.join(", ", downNodes)
+                ? Outcome.done("No hint for another node was left, but Convoy did not wait for " + String.join(", ", downNodes)
                         + " (down). If clients have written through the nodes that now go, repair the others")
                 : outcome;
     }

@@ -73,7 +73,7 @@ record RunActionButton(
                         false,
                         List.of(
                                 "The same step begins again, and continues with what is already done on the cluster.",
-                                "If somebody else has changed the cluster, you accept it as it is now."),
+                                "If the cluster was changed outside Convoy, you accept it as it is now."),
                         List.of()))
                 .filter(button -> state instanceof RunState.NeedsAttention);
     }

@@ -29,7 +29,7 @@ class EligiblePeopleTest {
 
         assertThat(people.findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
                 .hasValueSatisfying(said -> assertThat(said)
-                        .contains("Nobody can answer its step 010-ask (Ask)", "gate.answer", "--role operator"));
+                        .contains("No token holder can answer its step 010-ask (Ask)", "gate.answer", "--role operator"));
         assertThat(people(false, "bob operator@tenant:acme").findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
                 .isEmpty();
     }

@@ -71,7 +71,7 @@ class DeliverHintsHandlerTest {
                 .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                         .singleElement()
                         .asString()
-                        .contains("nobody waited for 127.0.1.2, 127.0.2.3 (down)"));
+                        .contains("did not wait for 127.0.1.2, 127.0.2.3 (down)"));
     }
 
     private Outcome judge(List<String> obstacles, int second) {

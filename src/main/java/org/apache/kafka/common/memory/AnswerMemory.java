@@ -10,7 +10,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Memory for the answers that a client has not read to their end, up to a limit. Each client reads on a thread of its own, so a
- * cluster uses up nobody's limit but its own, however many brokers it claims to have.
+ * cluster uses up only its own limit, however many brokers it claims to have.
  */
 final class AnswerMemory implements MemoryPool {
 
