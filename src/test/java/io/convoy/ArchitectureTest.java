@@ -207,7 +207,8 @@ class ArchitectureTest {
             from.getDirectDependenciesFromSelf().stream()
                     .map(dependency -> dependency.getTargetClass())
                     .filter(target -> target.getPackageName().startsWith(ROOT))
-                    .filter(target -> !PackageRules.isImportAllowed(PackageRules.packageOf(from), PackageRules.packageOf(target)))
+                    .filter(target ->
+                            !PackageRules.isImportAllowed(PackageRules.packageOf(from), PackageRules.packageOf(target)))
                     .forEach(target -> violations.add(from.getName() + " → " + target.getName()));
         }
 

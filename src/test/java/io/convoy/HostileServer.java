@@ -39,7 +39,9 @@ public final class HostileServer implements AutoCloseable {
         GONE
     }
 
-    private static final byte[] HUGE_CASSANDRA_HEADER = {(byte) 0x84, 0, 0, 0, 0x02, 0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff};
+    private static final byte[] HUGE_CASSANDRA_HEADER = {
+        (byte) 0x84, 0, 0, 0, 0x02, 0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff
+    };
     private static final byte[] HUGE_KAFKA_HEADER = {0x0f, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0, 0, 0, 0};
 
     private final Behaviour behaviour;

@@ -150,7 +150,8 @@ final class PackageRules {
             cli.commands              client output server demo steering provisioning backup
             """;
 
-    static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE.lines()
+    static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE
+            .lines()
             .map(line -> Arrays.asList(line.split(" +")))
             .collect(toMap(columns -> columns.get(0), columns -> Set.copyOf(columns.subList(1, columns.size()))));
 

@@ -1,14 +1,5 @@
 package io.convoy;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
-import java.util.Objects;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -17,8 +8,17 @@ import com.sun.source.tree.ModifiersTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -39,11 +39,15 @@ final class SettingsReference {
     static String renderRows(List<Path> sources) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            JavacTask task = (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
             SettingsReference reference = new SettingsReference(Trees.instance(task));
             for (CompilationUnitTree unit : task.parse()) {
                 ClassTree type = (ClassTree) unit.getTypeDecls().get(0);
-                reference.addSettings(unit, type, findValue(type.getModifiers(), "ConfigMapping").orElseThrow());
+                reference.addSettings(
+                        unit,
+                        type,
+                        findValue(type.getModifiers(), "ConfigMapping").orElseThrow());
             }
             return String.join("", reference.rows.values());
         }
@@ -55,7 +59,8 @@ final class SettingsReference {
                 continue;
             }
             String returnType = method.getReturnType().toString();
-            String name = prefix + "." + method.getName().toString().replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT)
+            String name = prefix + "."
+                    + method.getName().toString().replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT)
                     + (returnType.startsWith("Map<") ? ".NAME" : "");
             Optional<ClassTree> group = listMembers(type, ClassTree.class).stream()
                     .filter(nested -> returnType.endsWith(nested.getSimpleName() + ">"))
@@ -63,19 +68,30 @@ final class SettingsReference {
             if (group.isPresent()) {
                 addSettings(unit, group.get(), returnType.startsWith("List<") ? name + "[N]" : name);
             } else {
-                String defaultValue = findValue(method.getModifiers(), "WithDefault").map(value -> "`" + value + "`").orElse("");
-                rows.put(name, "| `" + name + "` | " + defaultValue + " | " + describeSetting(name, TreePath.getPath(unit, method)) + " |\n");
+                String defaultValue = findValue(method.getModifiers(), "WithDefault")
+                        .map(value -> "`" + value + "`")
+                        .orElse("");
+                rows.put(
+                        name,
+                        "| `" + name + "` | " + defaultValue + " | "
+                                + describeSetting(name, TreePath.getPath(unit, method)) + " |\n");
             }
         }
     }
 
     private String describeSetting(String name, TreePath method) {
         String comment = Objects.requireNonNull(trees.getDocComment(method), name + " needs a Javadoc comment");
-        return INLINE_TAG.matcher(comment.replace("<p>", "").replaceAll("\\s+", " ").strip()).replaceAll("`$1`").replace("|", "\\|");
+        return INLINE_TAG
+                .matcher(comment.replace("<p>", "").replaceAll("\\s+", " ").strip())
+                .replaceAll("`$1`")
+                .replace("|", "\\|");
     }
 
     private static <T> List<T> listMembers(ClassTree type, Class<T> kind) {
-        return type.getMembers().stream().filter(kind::isInstance).map(kind::cast).toList();
+        return type.getMembers().stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
     }
 
     private static Optional<String> findValue(ModifiersTree modifiers, String annotation) {

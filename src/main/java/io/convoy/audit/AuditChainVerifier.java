@@ -34,7 +34,8 @@ final class AuditChainVerifier {
 
     /** Advances by one entry, or returns why the entry is invalid. */
     Optional<String> verifyEntry(AuditEntry entry) {
-        Optional<String> violation = verifiedHead.findBreak(entry).or(() -> findCheckpointMismatch(entry.sequence(), entry.hash()));
+        Optional<String> violation =
+                verifiedHead.findBreak(entry).or(() -> findCheckpointMismatch(entry.sequence(), entry.hash()));
         if (violation.isEmpty()) {
             verifiedHead = verifiedHead.advanceTo(entry);
         }
@@ -53,14 +54,15 @@ final class AuditChainVerifier {
     /** Returns the violation if the chain does not end at the stored head, or ends before one of the checkpoints. */
     Optional<String> verifyEnd() {
         if (verifiedHead.sequence() < storedHead.sequence()) {
-            return Optional.of("the log ends with entry " + verifiedHead.sequence() + " and has had " + storedHead.sequence()
-                    + ": entry " + (verifiedHead.sequence() + 1) + " is missing");
+            return Optional.of("the log ends with entry " + verifiedHead.sequence() + " and has had "
+                    + storedHead.sequence() + ": entry " + (verifiedHead.sequence() + 1) + " is missing");
         }
         if (verifiedHead.sequence() > storedHead.sequence()) {
             return Optional.of("entry " + (storedHead.sequence() + 1) + " was added after the log's recorded end");
         }
         if (!verifiedHead.hash().equals(storedHead.hash())) {
-            return Optional.of("entry " + storedHead.sequence() + " is not the entry that the log's recorded end names");
+            return Optional.of(
+                    "entry " + storedHead.sequence() + " is not the entry that the log's recorded end names");
         }
         return findTruncation();
     }
@@ -71,7 +73,8 @@ final class AuditChainVerifier {
                 .flatMap(List::stream)
                 .findFirst()
                 .map(checkpoint -> "the log ends with entry "
-                        + verifiedHead.sequence() + ", and had " + checkpoint.sequence() + " at " + checkpoint.signedAt()
+                        + verifiedHead.sequence() + ", and had " + checkpoint.sequence() + " at "
+                        + checkpoint.signedAt()
                         + ", when a checkpoint was signed: its end was cut off, or an older backup was restored");
     }
 

@@ -55,7 +55,8 @@ public record AuditCheckpoint(long sequence, Digest hash, Instant signedAt, Stri
             Signature verifier = Signature.getInstance(ALGORITHM);
             verifier.initVerify(KeyFactory.getInstance(ALGORITHM)
                     .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(publicKey))));
-            verifier.update(formatSignedText(sequence, hash, signedAt, publicKey).getBytes(StandardCharsets.UTF_8));
+            verifier.update(
+                    formatSignedText(sequence, hash, signedAt, publicKey).getBytes(StandardCharsets.UTF_8));
             return verifier.verify(Base64.getDecoder().decode(signature));
         } catch (GeneralSecurityException e) {
             return false;

@@ -50,7 +50,8 @@ public class AuditCheckpointWriter {
     private CheckpointSigningKey loadKey() {
         if (keyReference.isPresent()) {
             return CheckpointSigningKey.parse(
-                    keyReference.get().readAsConfigured(System.getenv()), keyReference.get().value());
+                    keyReference.get().readAsConfigured(System.getenv()),
+                    keyReference.get().value());
         }
         createDirectory();
         return CheckpointSigningKey.loadOrCreate(directory.resolve("audit.key"));
@@ -74,7 +75,8 @@ public class AuditCheckpointWriter {
     }
 
     private void recordInAuditLog(AuditCheckpoint checkpoint, Optional<AuditCheckpoint> previousCheckpoint) {
-        previousCheckpoint.filter(earlier -> !earlier.publicKey().equals(checkpoint.publicKey()))
+        previousCheckpoint
+                .filter(earlier -> !earlier.publicKey().equals(checkpoint.publicKey()))
                 .ifPresent(earlier -> auditLog.record(
                         Actor.CONVOY,
                         "audit.key-changed",

@@ -74,7 +74,9 @@ public class AuditConsequenceFinder {
         List<AuditEntry> entries = new ArrayList<>(nextDecision);
         if (origin.act().act().startsWith("wave.")) {
             String waveField = "\"wave\":\"" + origin.act().subject() + "\"";
-            long endSequence = nextDecision.isEmpty() ? Long.MAX_VALUE : nextDecision.get(0).sequence();
+            long endSequence = nextDecision.isEmpty()
+                    ? Long.MAX_VALUE
+                    : nextDecision.get(0).sequence();
             store.listMentioning(List.of(waveField), origin.sequence(), limit).stream()
                     .filter(entry -> entry.sequence() < endSequence)
                     .forEach(entries::add);
@@ -86,7 +88,9 @@ public class AuditConsequenceFinder {
         Set<String> identifiers = new LinkedHashSet<>();
         for (AuditEntry entry : laterEntries) {
             for (String identifier : extractIdentifiers(entry)) {
-                if (!identifier.startsWith("sha256:") && identifiers.size() < MAX_IDENTIFIERS && seenIdentifiers.add(identifier)) {
+                if (!identifier.startsWith("sha256:")
+                        && identifiers.size() < MAX_IDENTIFIERS
+                        && seenIdentifiers.add(identifier)) {
                     identifiers.add(identifier);
                 }
             }

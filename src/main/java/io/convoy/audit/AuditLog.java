@@ -62,7 +62,8 @@ public class AuditLog {
     @Transactional
     public List<AuditEntry> listEntries(long afterSequence, int limit, Optional<String> subject) {
         int pageSize = Math.max(1, Math.min(limit, MAX_PAGE_SIZE));
-        return subject.map(subjectName -> store.listBySubject(subjectName, afterSequence, pageSize)).orElseGet(() -> store.listEntries(afterSequence, pageSize));
+        return subject.map(subjectName -> store.listBySubject(subjectName, afterSequence, pageSize))
+                .orElseGet(() -> store.listEntries(afterSequence, pageSize));
     }
 
     /**

@@ -55,7 +55,8 @@ final class CheckpointSigningKey {
         try {
             byte[] privateKeyBytes = Base64.getDecoder().decode(lines.get(0));
             return new CheckpointSigningKey(
-                    KeyFactory.getInstance(AuditCheckpoint.ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(privateKeyBytes)),
+                    KeyFactory.getInstance(AuditCheckpoint.ALGORITHM)
+                            .generatePrivate(new PKCS8EncodedKeySpec(privateKeyBytes)),
                     lines.get(1));
         } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalStateException(
@@ -64,7 +65,8 @@ final class CheckpointSigningKey {
     }
 
     private static void generateKeyFile(Path file) throws IOException, GeneralSecurityException {
-        KeyPair keyPair = KeyPairGenerator.getInstance(AuditCheckpoint.ALGORITHM).generateKeyPair();
+        KeyPair keyPair =
+                KeyPairGenerator.getInstance(AuditCheckpoint.ALGORITHM).generateKeyPair();
         Base64.Encoder base64 = Base64.getEncoder();
         String text = base64.encodeToString(keyPair.getPrivate().getEncoded()) + "\n"
                 + base64.encodeToString(keyPair.getPublic().getEncoded()) + "\n";
@@ -86,7 +88,11 @@ final class CheckpointSigningKey {
             signature.update(AuditCheckpoint.formatSignedText(head.sequence(), head.hash(), signedAt, publicKey)
                     .getBytes(StandardCharsets.UTF_8));
             return new AuditCheckpoint(
-                    head.sequence(), head.hash(), signedAt, publicKey, Base64.getEncoder().encodeToString(signature.sign()));
+                    head.sequence(),
+                    head.hash(),
+                    signedAt,
+                    publicKey,
+                    Base64.getEncoder().encodeToString(signature.sign()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("The audit log's checkpoint cannot be signed", e);
         }

@@ -43,7 +43,8 @@ public final class NearestWord {
         }
         int substitutionCost = cost[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
         int best = Math.min(substitutionCost, Math.min(cost[i - 1][j], cost[i][j - 1]) + 1);
-        boolean isTransposition = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
+        boolean isTransposition =
+                i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
         return isTransposition ? Math.min(best, cost[i - 2][j - 2] + 1) : best;
     }
 }

@@ -72,7 +72,8 @@ public record SecretReference(@JsonValue String value) {
     public String describeHowToAllow() {
         if (isKubernetes()) {
             return KubernetesSecretName.of(this)
-                    .map(secretName -> "add " + secretName.namespace() + "/" + secretName.name() + " to convoy.secrets.kubernetes")
+                    .map(secretName ->
+                            "add " + secretName.namespace() + "/" + secretName.name() + " to convoy.secrets.kubernetes")
                     .orElse(
                             "write kubernetes:NAMESPACE/NAME or kubernetes:NAMESPACE/NAME/KEY, with names that Kubernetes allows");
         }
@@ -138,7 +139,11 @@ public record SecretReference(@JsonValue String value) {
      * @param kubernetesPatterns the allowed Kubernetes Secrets, see {@link KubernetesSecretName#matches}; none by
      *     default
      */
-    record SecretAccessRules(List<String> variablePatterns, List<Path> directories, List<Path> forbiddenFiles, List<String> kubernetesPatterns) {
+    record SecretAccessRules(
+            List<String> variablePatterns,
+            List<Path> directories,
+            List<Path> forbiddenFiles,
+            List<String> kubernetesPatterns) {
 
         private static final List<String> DEFAULT_VARIABLE_PATTERNS =
                 List.of("*_CQL", "*_JMX", "*_KAFKA", "*_ZOOKEEPER", "*_TRUST", "*_KEYS", "*_HOOK", "*_HOOK_KEY");
@@ -191,7 +196,9 @@ public record SecretReference(@JsonValue String value) {
                         && directories.stream()
                                 .filter(Files::exists)
                                 .anyMatch(directory -> realPath.startsWith(resolveRealPath(directory)))
-                        && forbiddenFiles.stream().filter(Files::exists).noneMatch(forbiddenFile -> realPath.equals(resolveRealPath(forbiddenFile)));
+                        && forbiddenFiles.stream()
+                                .filter(Files::exists)
+                                .noneMatch(forbiddenFile -> realPath.equals(resolveRealPath(forbiddenFile)));
             } catch (IOException e) {
                 return false;
             }

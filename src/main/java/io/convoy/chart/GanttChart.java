@@ -55,8 +55,12 @@ public final class GanttChart {
     String render(String title) {
         int height = computeHeight();
         svg.startTag("svg").attribute("xmlns", "http://www.w3.org/2000/svg").attribute("class", "gantt");
-        svg.attribute("viewBox", "0 0 " + WIDTH + " " + height).attribute("width", WIDTH).attribute("height", height);
-        svg.attribute("role", "group").attribute("aria-labelledby", "gantt-title").endStartTag();
+        svg.attribute("viewBox", "0 0 " + WIDTH + " " + height)
+                .attribute("width", WIDTH)
+                .attribute("height", height);
+        svg.attribute("role", "group")
+                .attribute("aria-labelledby", "gantt-title")
+                .endStartTag();
         svg.startTag("title").attribute("id", "gantt-title").endStartTag();
         svg.writeText(title).endTag("title");
         definePatterns();
@@ -73,7 +77,11 @@ public final class GanttChart {
                 .filter(wave -> view.isExpanded().test(wave.name()))
                 .mapToInt(wave -> wave.clusters().size())
                 .sum();
-        return HEADER_HEIGHT + timeline.windows().size() * LANE_HEIGHT + timeline.waves().size() * WAVE_HEIGHT + rows * ROW_HEIGHT + 10;
+        return HEADER_HEIGHT
+                + timeline.windows().size() * LANE_HEIGHT
+                + timeline.waves().size() * WAVE_HEIGHT
+                + rows * ROW_HEIGHT
+                + 10;
     }
 
     private void definePatterns() {
@@ -91,7 +99,11 @@ public final class GanttChart {
                 .attribute("width", size)
                 .attribute("height", size)
                 .endEmptyElement();
-        svg.startTag("path").attribute("class", id + "-lines").attribute("d", path).endEmptyElement().endTag("pattern");
+        svg.startTag("path")
+                .attribute("class", id + "-lines")
+                .attribute("d", path)
+                .endEmptyElement()
+                .endTag("pattern");
     }
 
     private void drawFreeze(Lane freeze, int height) {
@@ -101,7 +113,9 @@ public final class GanttChart {
                 svg.startTag("g")
                         .endStartTag()
                         .writeTitle("Freeze " + freeze.name()
-                                + freeze.select().map(selector -> " for " + selector).orElse("")
+                                + freeze.select()
+                                        .map(selector -> " for " + selector)
+                                        .orElse("")
                                 + freeze.reason().map(reason -> ": " + reason).orElse(""));
                 svg.drawRect("g-freeze", x, HEADER_HEIGHT - 2.0, axis.toX(span.to()) - x, height - HEADER_HEIGHT);
                 svg.endTag("g");
@@ -152,7 +166,8 @@ public final class GanttChart {
         svg.drawRect("g-wave-row", 0, y, WIDTH, WAVE_HEIGHT);
         svg.drawText("g-wave", 4, y + 17.0, truncate(wave.name()));
         svg.drawText("g-count", LABEL_WIDTH - 8.0, y + 17.0, migratedCount + "/" + clusters.size());
-        wave.start().ifPresent(start -> drawWaveBar(wave, start, (double) migratedCount / Math.max(1, clusters.size())));
+        wave.start()
+                .ifPresent(start -> drawWaveBar(wave, start, (double) migratedCount / Math.max(1, clusters.size())));
         y += WAVE_HEIGHT;
         if (view.isExpanded().test(wave.name())) {
             clusters.forEach(this::drawClusterRow);
@@ -175,7 +190,10 @@ public final class GanttChart {
                         + (wave.isOver()
                                 ? ""
                                 : ", by "
-                                        + wave.end().latest().map(this::formatInstant).orElse("never")
+                                        + wave.end()
+                                                .latest()
+                                                .map(this::formatInstant)
+                                                .orElse("never")
                                         + " nine times out of ten"));
         svg.drawRect("g-span", x, y + 9.0, width, 8);
         svg.drawRect("g-span-moved", x, y + 9.0, width * migratedFraction, 8);
@@ -186,13 +204,19 @@ public final class GanttChart {
     private void drawClusterRow(Bar bar) {
         String name = bar.cluster().value();
         svg.startTag("a").attribute("href", view.clusterUrl().apply(name));
-        svg.attribute("class", bar.critical() ? "g-row g-critical" : "g-row").endStartTag().writeTitle(describeBar(bar));
+        svg.attribute("class", bar.critical() ? "g-row g-critical" : "g-row")
+                .endStartTag()
+                .writeTitle(describeBar(bar));
         svg.drawRect("g-hit", 0, y, WIDTH, ROW_HEIGHT);
         svg.drawText("g-name", 16, y + 12.0, truncate((bar.held() ? "‖ " : "") + name));
         if (bar.start().isPresent()) {
             drawClusterBar(bar, bar.start().get());
         } else {
-            svg.drawText("g-note", Math.min(axis.toX(timeline.now()) + 6, WIDTH - 260.0), y + 12.0, describeProgress(bar.progress()));
+            svg.drawText(
+                    "g-note",
+                    Math.min(axis.toX(timeline.now()) + 6, WIDTH - 260.0),
+                    y + 12.0,
+                    describeProgress(bar.progress()));
         }
         svg.endTag("a");
         y += ROW_HEIGHT;
@@ -209,7 +233,8 @@ public final class GanttChart {
         svg.drawRect("g-bar g-" + cssClass(bar.progress()), x, y + 3.0, width, ROW_HEIGHT - 7.0);
         for (Segment segment : segments.getOrDefault(bar.cluster(), List.of())) {
             double from = axis.toX(segment.from());
-            svg.drawRect(segment.cssClass(), from, y + 3.0, Math.max(0.4, axis.toX(segment.to()) - from), ROW_HEIGHT - 7.0);
+            svg.drawRect(
+                    segment.cssClass(), from, y + 3.0, Math.max(0.4, axis.toX(segment.to()) - from), ROW_HEIGHT - 7.0);
         }
         if (bar.progress().isAhead() || bar.progress() == Progress.MOVING) {
             drawWhisker(end, latest, y + ROW_HEIGHT / 2.0);
@@ -217,7 +242,9 @@ public final class GanttChart {
         if (bar.critical()) {
             svg.drawRect("g-chain", x, y + ROW_HEIGHT - 3.0, width, 2);
         }
-        bar.noReturn().filter(at -> axis.overlaps(at, at.plusSeconds(1))).ifPresent(at -> drawPointOfNoReturn(axis.toX(at)));
+        bar.noReturn()
+                .filter(at -> axis.overlaps(at, at.plusSeconds(1)))
+                .ifPresent(at -> drawPointOfNoReturn(axis.toX(at)));
         statusMarker(bar.progress()).ifPresent(marker -> svg.drawText("g-sign", x + width + 4, y + 12.0, marker));
     }
 

@@ -22,7 +22,8 @@ public final class LatencyChart {
     private static final double MIN_MILLIS = 0.1;
 
     private static final int DECADES = 6;
-    private static final List<String> AXIS_LABELS = List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s", "10 s", "100 s");
+    private static final List<String> AXIS_LABELS =
+            List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s", "10 s", "100 s");
 
     private final List<Point> points;
     private final TimeAxis axis;
@@ -40,7 +41,8 @@ public final class LatencyChart {
     private LatencyChart(List<Point> points, ZoneId zone) {
         this.points = points;
         Instant last = points.get(points.size() - 1).at();
-        this.axis = new TimeAxis(new Span(points.get(0).at(), last.plusSeconds(60)), zone, LEFT_MARGIN, WIDTH - LEFT_MARGIN - 10.0);
+        this.axis = new TimeAxis(
+                new Span(points.get(0).at(), last.plusSeconds(60)), zone, LEFT_MARGIN, WIDTH - LEFT_MARGIN - 10.0);
     }
 
     /** Returns the {@code svg} element for at least one point. The page's style sheet must define its CSS classes. */
@@ -50,7 +52,9 @@ public final class LatencyChart {
 
     private String drawChart() {
         svg.startTag("svg").attribute("xmlns", "http://www.w3.org/2000/svg").attribute("class", "gantt");
-        svg.attribute("viewBox", "0 0 " + WIDTH + " " + HEIGHT).attribute("width", WIDTH).attribute("height", HEIGHT);
+        svg.attribute("viewBox", "0 0 " + WIDTH + " " + HEIGHT)
+                .attribute("width", WIDTH)
+                .attribute("height", HEIGHT);
         svg.attribute("role", "img")
                 .attribute("aria-label", "How long clients waited; the table below says the same")
                 .endStartTag();

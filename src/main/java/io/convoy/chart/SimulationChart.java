@@ -61,7 +61,9 @@ public final class SimulationChart {
             header.drawText("g-legend", x + 14.0, 18, activity);
             x += 34 + activity.length() * 6;
         }
-        header.startTag("g").attribute("transform", "translate(0 " + LEGEND_HEIGHT + ")").endStartTag();
+        header.startTag("g")
+                .attribute("transform", "translate(0 " + LEGEND_HEIGHT + ")")
+                .endStartTag();
         return header + chart.render(title) + "</g></svg>\n";
     }
 
@@ -93,7 +95,11 @@ public final class SimulationChart {
                         false,
                         Optional.empty()))
                 .toList();
-        return new Wave(name, WaveState.STARTED, new Outcome(result.waveCompletionTime(name), result.waveCompletionTime(name)), bars);
+        return new Wave(
+                name,
+                WaveState.STARTED,
+                new Outcome(result.waveCompletionTime(name), result.waveCompletionTime(name)),
+                bars);
     }
 
     private static List<Segment> listSegments(DetailedSimulation simulation, ProgramMember member) {
@@ -101,7 +107,8 @@ public final class SimulationChart {
                 .filter(end -> !member.wave().clusterSoakDuration().isZero())
                 .map(end -> new Segment(end, end.plus(member.wave().clusterSoakDuration()), toCssClass("soak")));
         Stream<Segment> steps = simulation.segments().getOrDefault(member.cluster(), List.of()).stream()
-                .map(interval -> new Segment(interval.from(), interval.to(), toCssClass(toActivity(interval.activity()))));
+                .map(interval ->
+                        new Segment(interval.from(), interval.to(), toCssClass(toActivity(interval.activity()))));
         return Stream.concat(soak, steps).toList();
     }
 

@@ -77,7 +77,11 @@ final class SvgWriter {
     }
 
     void drawText(String cssClass, double x, double y, String content) {
-        startTag("text").attribute("class", cssClass).attribute("x", x).attribute("y", y).endStartTag();
+        startTag("text")
+                .attribute("class", cssClass)
+                .attribute("x", x)
+                .attribute("y", y)
+                .endStartTag();
         writeText(content).endTag("text");
     }
 

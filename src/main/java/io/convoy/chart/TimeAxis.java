@@ -124,7 +124,8 @@ final class TimeAxis {
                 at = next.apply(at)) {
             if (next.apply(at).toInstant().isAfter(span.from())) {
                 String heading = scale.headingFormat.format(at);
-                ticks.add(new Tick(at.toInstant(), scale.labelFormat.format(at), heading.equals(previousHeading) ? "" : heading));
+                ticks.add(new Tick(
+                        at.toInstant(), scale.labelFormat.format(at), heading.equals(previousHeading) ? "" : heading));
                 previousHeading = heading;
             }
         }

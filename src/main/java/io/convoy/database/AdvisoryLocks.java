@@ -12,12 +12,13 @@ public final class AdvisoryLocks {
     private AdvisoryLocks() {}
 
     /** Does the work under the lock, in a new transaction. Returns empty at once if the lock is taken. */
-    public static <T> Optional<T> tryWithLock(EntityManager entityManager, String key, Duration timeout, Callable<T> work) {
+    public static <T> Optional<T> tryWithLock(
+            EntityManager entityManager, String key, Duration timeout, Callable<T> work) {
         return QuarkusTransaction.requiringNew()
                 .timeout((int) timeout.toSeconds())
                 .call(() -> {
-                    Object locked = entityManager.createNativeQuery(
-                                    "select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
+                    Object locked = entityManager
+                            .createNativeQuery("select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
                             .setParameter("key", key)
                             .getSingleResult();
                     return Boolean.TRUE.equals(locked) ? Optional.of(work.call()) : Optional.empty();

@@ -61,7 +61,8 @@ public class DatabaseClock extends Clock {
     public void synchronize(Instant databaseTime, long requestNanos) {
         long responseNanos = System.nanoTime();
         TimeSample sample = new TimeSample(databaseTime, requestNanos + (responseNanos - requestNanos) / 2);
-        lastSample.updateAndGet(previous -> shouldReplaceSample(previous, responseNanos - requestNanos, responseNanos) ? sample : previous);
+        lastSample.updateAndGet(previous ->
+                shouldReplaceSample(previous, responseNanos - requestNanos, responseNanos) ? sample : previous);
     }
 
     /** Returns how far the local clock is ahead of the database's clock. The result is negative if it is behind. */
@@ -70,7 +71,9 @@ public class DatabaseClock extends Clock {
     }
 
     private static boolean shouldReplaceSample(@Nullable TimeSample previous, long roundTripNanos, long responseNanos) {
-        return previous == null || roundTripNanos <= MAX_PRECISE_ROUND_TRIP.toNanos() || responseNanos - previous.nanos() > MAX_SAMPLE_AGE.toNanos();
+        return previous == null
+                || roundTripNanos <= MAX_PRECISE_ROUND_TRIP.toNanos()
+                || responseNanos - previous.nanos() > MAX_SAMPLE_AGE.toNanos();
     }
 
     private TimeSample takeFirstSample() {

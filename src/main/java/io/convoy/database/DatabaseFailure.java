@@ -19,13 +19,15 @@ public record DatabaseFailure(SQLException cause) {
      * The beginnings of SQLSTATE: the connection, a server that only reads, a transaction that was idle too long, a rollback that others brought about, what is used up,
      * an operator, the system, and what the server has no word for, such as a file that may grow no further.
      */
-    private static final List<String> INFRASTRUCTURE_SQL_STATES = List.of("08", "25006", "25P03", "40", "53", "57", "58", "XX");
+    private static final List<String> INFRASTRUCTURE_SQL_STATES =
+            List.of("08", "25006", "25P03", "40", "53", "57", "58", "XX");
 
     private static final String DATA_EXCEPTION_SQL_STATE = "22";
 
     /** Returns the database failure that caused the exception, if any. */
     public static Optional<DatabaseFailure> findIn(Throwable failure) {
-        return findSqlException(failure, DatabaseFailure::isInfrastructureFailure).map(DatabaseFailure::new);
+        return findSqlException(failure, DatabaseFailure::isInfrastructureFailure)
+                .map(DatabaseFailure::new);
     }
 
     /**
@@ -33,7 +35,8 @@ public record DatabaseFailure(SQLException cause) {
      * that contains U+0000.
      */
     public static boolean isUnstorable(Throwable failure) {
-        return findSqlException(failure, sqlException -> String.valueOf(sqlException.getSQLState()).startsWith(DATA_EXCEPTION_SQL_STATE))
+        return findSqlException(failure, sqlException -> String.valueOf(sqlException.getSQLState())
+                        .startsWith(DATA_EXCEPTION_SQL_STATE))
                 .isPresent();
     }
 
@@ -45,15 +48,16 @@ public record DatabaseFailure(SQLException cause) {
      * Searches causes and suppressed exceptions. The transaction manager attaches its resources' exceptions as
      * suppressed.
      */
-    private static Optional<SQLException> findSqlException(Throwable failure, Predicate<SQLException> predicate, Set<Throwable> visited) {
+    private static Optional<SQLException> findSqlException(
+            Throwable failure, Predicate<SQLException> predicate, Set<Throwable> visited) {
         if (!visited.add(failure)) {
             return Optional.empty();
         }
         if (failure instanceof SQLException sqlException && predicate.test(sqlException)) {
             return Optional.of(sqlException);
         }
-        Optional<SQLException> found =
-                Optional.ofNullable(failure.getCause()).flatMap(nestedCause -> findSqlException(nestedCause, predicate, visited));
+        Optional<SQLException> found = Optional.ofNullable(failure.getCause())
+                .flatMap(nestedCause -> findSqlException(nestedCause, predicate, visited));
         for (Throwable suppressed : failure.getSuppressed()) {
             found = found.or(() -> findSqlException(suppressed, predicate, visited));
         }

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param writtenAt when a write first succeeded after the last failure, if any did
  * @param reason the database's error message
  */
-record DatabaseOutage(Instant since, Instant lastFailureAt, Instant lastReportedAt, Optional<Instant> writtenAt, String reason) {
+record DatabaseOutage(
+        Instant since, Instant lastFailureAt, Instant lastReportedAt, Optional<Instant> writtenAt, String reason) {
 
     static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -44,7 +45,9 @@ record DatabaseOutage(Instant since, Instant lastFailureAt, Instant lastReported
      */
     Duration retryDelay(Instant now) {
         Duration quarter = durationAt(now).dividedBy(4);
-        return quarter.compareTo(MIN_RETRY_DELAY) < 0 ? MIN_RETRY_DELAY : quarter.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : quarter;
+        return quarter.compareTo(MIN_RETRY_DELAY) < 0
+                ? MIN_RETRY_DELAY
+                : quarter.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : quarter;
     }
 
     /**
@@ -53,7 +56,8 @@ record DatabaseOutage(Instant since, Instant lastFailureAt, Instant lastReported
      */
     boolean isOver(Instant now) {
         Duration sinceLastFailure = Duration.between(lastFailureAt, now);
-        Duration requiredQuietPeriod = writtenAt.isPresent() ? retryDelay(now).plus(MIN_RETRY_DELAY) : MAX_RETRY_DELAY.multipliedBy(4);
+        Duration requiredQuietPeriod =
+                writtenAt.isPresent() ? retryDelay(now).plus(MIN_RETRY_DELAY) : MAX_RETRY_DELAY.multipliedBy(4);
         return sinceLastFailure.compareTo(requiredQuietPeriod) > 0;
     }
 }

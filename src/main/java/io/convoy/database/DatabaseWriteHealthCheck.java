@@ -20,7 +20,8 @@ class DatabaseWriteHealthCheck implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         HealthCheckResponseBuilder response = HealthCheckResponse.named("Runs");
-        return outageReporter.currentOutage()
+        return outageReporter
+                .currentOutage()
                 .map(outage -> response.down()
                         .withData("standingStillSince", outage.since().toString())
                         .withData("reason", outage.reason()))

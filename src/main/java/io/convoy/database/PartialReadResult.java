@@ -1,7 +1,5 @@
 package io.convoy.database;
 
-import io.convoy.database.Unreadable;
-import io.convoy.database.DatabaseFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -24,7 +22,8 @@ public record PartialReadResult<T>(List<T> values, List<Unreadable> unreadable) 
      * @param kind what the rows hold, as in {@link Unreadable}
      * @param nameOf returns the name of a row; it must also work for an unreadable row
      */
-    public static <R, T> PartialReadResult<T> readRows(String kind, Stream<R> rows, Function<R, String> nameOf, Function<R, T> reader) {
+    public static <R, T> PartialReadResult<T> readRows(
+            String kind, Stream<R> rows, Function<R, String> nameOf, Function<R, T> reader) {
         List<T> values = new ArrayList<>();
         List<Unreadable> unreadable = new ArrayList<>();
         rows.forEach(row -> {

@@ -1,7 +1,5 @@
 package io.convoy.database;
 
-import io.convoy.database.UnreadableRowSource;
-import io.convoy.database.Unreadable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -24,8 +22,9 @@ public class UnreadableRowRegistry {
 
     @Transactional
     public List<Unreadable> listUnreadableRows() {
-        List<Unreadable> unreadableRows =
-                sources.stream().flatMap(source -> source.findUnreadableRows().stream()).toList();
+        List<Unreadable> unreadableRows = sources.stream()
+                .flatMap(source -> source.findUnreadableRows().stream())
+                .toList();
         List<Unreadable> previouslyLogged = loggedRows;
         loggedRows = unreadableRows;
         unreadableRows.stream()

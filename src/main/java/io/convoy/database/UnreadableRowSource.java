@@ -1,6 +1,5 @@
 package io.convoy.database;
 
-import io.convoy.database.Unreadable;
 import java.util.List;
 
 /** Reports the unreadable rows in a feature's tables. Each feature that stores rows has one implementation. */

@@ -126,7 +126,11 @@ public record Evidence(
     }
 
     static Evidence of(
-            RunReport report, PlanDocument document, List<Approval> approvals, List<OperatorDecision> decisions, RunNotes notes) {
+            RunReport report,
+            PlanDocument document,
+            List<Approval> approvals,
+            List<OperatorDecision> decisions,
+            RunNotes notes) {
         Run run = report.run();
         Map<StepId, StepText> stepTexts = document.chapters().stream()
                 .flatMap(chapter -> chapter.groups().stream())
@@ -148,7 +152,8 @@ public record Evidence(
                 approvals.stream()
                         .filter(approval -> approval.digest().equals(run.planDigest())
                                 && !approval.at().isAfter(run.createdAt()))
-                        .map(approval -> new OperatorDecision(approval.at(), approval.by().name(), "approved", approval.comment()))
+                        .map(approval -> new OperatorDecision(
+                                approval.at(), approval.by().name(), "approved", approval.comment()))
                         .toList(),
                 report.steps().stream()
                         .filter(step -> !step.attempts().isEmpty())
@@ -186,13 +191,15 @@ public record Evidence(
                 step.planned().phase(),
                 step.planned().title(),
                 stepText.filter(text -> !isOverridden)
-                        .flatMap(
-                                text -> lastAttempt.direction() == Direction.BACK ? text.undoResult() : Optional.of(text.result()))
+                        .flatMap(text -> lastAttempt.direction() == Direction.BACK
+                                ? text.undoResult()
+                                : Optional.of(text.result()))
                         .orElse(""),
                 isCheck(step.planned().apply()),
                 isOverridden ? OVERRIDDEN : step.status().name(),
                 lastAttempt.endedAt(),
-                lastAttempt.endedAt()
+                lastAttempt
+                        .endedAt()
                         .map(end -> Duration.between(attemptsInDirection.get(0).startedAt(), end))
                         .orElse(Duration.ZERO),
                 attemptsInDirection.size(),

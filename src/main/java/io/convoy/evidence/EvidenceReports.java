@@ -76,8 +76,8 @@ public class EvidenceReports {
 
     private Evidence collectEvidence(Run run) {
         RunReport report = runs.createReport(run.id());
-        PlanDocument plan =
-                PlanDocument.of(plans.requireRevision(run.cluster(), run.planRevision()).plan());
+        PlanDocument plan = PlanDocument.of(
+                plans.requireRevision(run.cluster(), run.planRevision()).plan());
         return Evidence.of(
                 report,
                 plan,
@@ -106,15 +106,16 @@ public class EvidenceReports {
     private List<OperatorDecision> listDecisions(Run run) {
         List<OperatorDecision> decisions = new ArrayList<>();
         long afterSequence = 0;
-        List<AuditEntry> page =
-                audit.listEntries(afterSequence, AUDIT_PAGE_SIZE, Optional.of(run.cluster().value()));
+        List<AuditEntry> page = audit.listEntries(
+                afterSequence, AUDIT_PAGE_SIZE, Optional.of(run.cluster().value()));
         while (!page.isEmpty()) {
             page.stream()
                     .filter(entry -> DECISION_ACTIONS.contains(entry.act().act()))
                     .flatMap(entry -> toDecision(entry, run).stream())
                     .forEach(decisions::add);
             afterSequence = page.get(page.size() - 1).sequence();
-            page = audit.listEntries(afterSequence, AUDIT_PAGE_SIZE, Optional.of(run.cluster().value()));
+            page = audit.listEntries(
+                    afterSequence, AUDIT_PAGE_SIZE, Optional.of(run.cluster().value()));
         }
         return decisions;
     }
@@ -129,8 +130,10 @@ public class EvidenceReports {
         String action = entry.act().act()
                 + (step.isEmpty() ? "" : " " + step)
                 + (overruled.isEmpty() ? "" : " (" + overruled + ")");
-        String comment = details.path("comment").asText(details.path("reason").asText(joinArrayField(details, "differences")));
-        return Optional.of(new OperatorDecision(entry.act().at(), entry.act().actor().name(), action, comment));
+        String comment =
+                details.path("comment").asText(details.path("reason").asText(joinArrayField(details, "differences")));
+        return Optional.of(
+                new OperatorDecision(entry.act().at(), entry.act().actor().name(), action, comment));
     }
 
     private static String joinArrayField(JsonNode details, String key) {

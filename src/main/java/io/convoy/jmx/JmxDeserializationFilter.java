@@ -66,8 +66,12 @@ final class JmxDeserializationFilter implements ObjectInputFilter, Supplier<Thre
 
     private static final ThreadLocal<Boolean> FILTER_ACTIVE = ThreadLocal.withInitial(() -> false);
 
-    private final ObjectInputFilter allowList = Config.createFilter(
-            String.join(";", LIMITS, String.join(";", STUB_CLASSES), String.join(";", MBEAN_CLASSES), String.join(";", VALUE_CLASSES)));
+    private final ObjectInputFilter allowList = Config.createFilter(String.join(
+            ";",
+            LIMITS,
+            String.join(";", STUB_CLASSES),
+            String.join(";", MBEAN_CLASSES),
+            String.join(";", VALUE_CLASSES)));
 
     @Override
     public ThreadLocal<Boolean> get() {

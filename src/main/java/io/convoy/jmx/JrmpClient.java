@@ -58,7 +58,8 @@ final class JrmpClient {
         }
     }
 
-    RemoteReference callForReference(int port, ObjID object, Method method, @Nullable Object argument) throws IOException {
+    RemoteReference callForReference(int port, ObjID object, Method method, @Nullable Object argument)
+            throws IOException {
         try (Socket socket = sockets.open(port)) {
             socket.setSoTimeout(READ_TIMEOUT_MILLIS);
             writeCall(new BufferedOutputStream(socket.getOutputStream()), object, method, argument);

@@ -25,7 +25,8 @@ public record TlsSockets(HostSockets delegate, String host, SSLContext context, 
     /** Performs the TLS handshake over an open socket. The socket is closed if the handshake fails. */
     public SSLSocket startTls(Socket plainSocket) throws IOException {
         try {
-            SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plainSocket, host, plainSocket.getPort(), true);
+            SSLSocket socket =
+                    (SSLSocket) context.getSocketFactory().createSocket(plainSocket, host, plainSocket.getPort(), true);
             if (checksNames) {
                 SSLParameters parameters = socket.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");

@@ -92,13 +92,13 @@ public final class UntrustedJmx {
         RemoteReference server = new JrmpClient(address, registrySockets)
                 .callForReference(port, new ObjID(ObjID.REGISTRY_ID), JrmpClient.Method.LOOKUP, "jmxrmi");
         JrmpClient jrmpClient = new JrmpClient(address, sockets);
-        JMXConnector connector = new RMIConnector(new ServerStub(jrmpClient, server, sockets), createEnvironment(credentials));
+        JMXConnector connector =
+                new RMIConnector(new ServerStub(jrmpClient, server, sockets), createEnvironment(credentials));
         connector.connect();
         return connector;
     }
 
-    private record ServerStub(JrmpClient jrmpClient, RemoteReference server, HostSockets sockets)
-            implements RMIServer {
+    private record ServerStub(JrmpClient jrmpClient, RemoteReference server, HostSockets sockets) implements RMIServer {
 
         @Override
         public String getVersion() {

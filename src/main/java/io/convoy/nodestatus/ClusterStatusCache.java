@@ -58,7 +58,8 @@ class ClusterStatusCache {
 
     void startPolling(@Observes StartupEvent event, ScheduledExecutorService executor) {
         long intervalMillis = config.feedEvery().toMillis();
-        ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(this::pollForChanges, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(
+                this::pollForChanges, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     void invalidate(@Observes(during = TransactionPhase.AFTER_COMPLETION) PermissionChanged event) {
@@ -122,7 +123,8 @@ class ClusterStatusCache {
             long queryNanos = Math.min(finishedAt - startedAt, lastQueryNanos);
             lastQueryNanos = finishedAt - startedAt;
             nextPollAt = finishedAt + Math.min(MAX_PAUSE_NANOS, queryNanos * PAUSE_FACTOR);
-            entries.forEach((cluster, entry) -> maintainEntry(cluster, entry, changeTokens.getOrDefault(cluster, ""), startedAt));
+            entries.forEach((cluster, entry) ->
+                    maintainEntry(cluster, entry, changeTokens.getOrDefault(cluster, ""), startedAt));
         } catch (RuntimeException e) {
             // The cache entries expire meanwhile, so new requests query the database themselves and see its error.
             LOG.debugf(e, "Convoy could not find out whether the status of clusters has changed; it tries again");

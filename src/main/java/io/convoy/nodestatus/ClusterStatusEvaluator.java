@@ -60,7 +60,8 @@ class ClusterStatusEvaluator {
     }
 
     private ClusterStatus evaluateAndVersion(ClusterName cluster, StatusStore.StoredStatus stored, Instant now) {
-        Verdict verdict = Verdict.of(stored.observation(), permissions.permissionFor(cluster), now, config.timeToLive());
+        Verdict verdict =
+                Verdict.of(stored.observation(), permissions.permissionFor(cluster), now, config.timeToLive());
         String fingerprint = verdict.fingerprint();
         if (stored.fingerprint().equals(fingerprint)) {
             return toClusterStatus(cluster, stored.version(), stored, verdict);
@@ -70,7 +71,8 @@ class ClusterStatusEvaluator {
                 : evaluateAndVersion(cluster, store.findOrCreate(cluster), now);
     }
 
-    private ClusterStatus toClusterStatus(ClusterName cluster, long version, StatusStore.StoredStatus stored, Verdict verdict) {
+    private ClusterStatus toClusterStatus(
+            ClusterName cluster, long version, StatusStore.StoredStatus stored, Verdict verdict) {
         return new ClusterStatus(
                 cluster,
                 version,
@@ -102,7 +104,8 @@ class ClusterStatusEvaluator {
         Map<ClusterName, String> permissionTokens = permissions.readChangeTokens();
         return store.findVersions(clusters).entrySet().stream()
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue() + " " + permissionTokens.getOrDefault(entry.getKey(), "")));
+                        Map.Entry::getKey,
+                        entry -> entry.getValue() + " " + permissionTokens.getOrDefault(entry.getKey(), "")));
     }
 
     /** Stores the nodes found by a probe that started at {@code asOf}. */

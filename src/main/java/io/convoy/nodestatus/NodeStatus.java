@@ -55,13 +55,23 @@ public record NodeStatus(
 
     NodeStatus withLifecycle(NodeLifecycle newLifecycle, Instant now, boolean stillMember, String newReason) {
         Instant stageStart = lifecycle == newLifecycle ? since : now;
-        return new NodeStatus(name, address, datacenter, rack, stillMember, newLifecycle, stageStart, Optional.empty(), false, newReason);
+        return new NodeStatus(
+                name,
+                address,
+                datacenter,
+                rack,
+                stillMember,
+                newLifecycle,
+                stageStart,
+                Optional.empty(),
+                false,
+                newReason);
     }
 
     /** Returns a copy without the estimated remaining time, which changes with every probe. */
     NodeStatus withoutEstimate() {
-        Optional<ObservedNode.Operation> stableOperation =
-                operation.map(current -> new ObservedNode.Operation(current.kind(), current.progress(), OptionalLong.empty()));
+        Optional<ObservedNode.Operation> stableOperation = operation.map(
+                current -> new ObservedNode.Operation(current.kind(), current.progress(), OptionalLong.empty()));
         return new NodeStatus(
                 name, address, datacenter, rack, member, lifecycle, since, stableOperation, fullyAvailable, reason);
     }

@@ -3,8 +3,8 @@ package io.convoy.nodestatus;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.Node;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,10 +37,12 @@ final class NodeStatusMerger {
      *     deleted
      * @param previousNodes the nodes of the previous observation
      */
-    NodeStatusMerger(Cluster cluster, List<Datacenter> retiredDatacenters, List<NodeStatus> previousNodes, Instant now) {
+    NodeStatusMerger(
+            Cluster cluster, List<Datacenter> retiredDatacenters, List<NodeStatus> previousNodes, Instant now) {
         this.retiredDatacenters = retiredDatacenters;
         this.cluster = cluster;
-        this.previousNodes = previousNodes.stream().collect(Collectors.toMap(NodeStatus::name, node -> node, (a, b) -> a));
+        this.previousNodes =
+                previousNodes.stream().collect(Collectors.toMap(NodeStatus::name, node -> node, (a, b) -> a));
         this.now = now;
     }
 
@@ -102,7 +104,8 @@ final class NodeStatusMerger {
                 .toList();
     }
 
-    private List<NodeStatus> findAbsentNodes(List<NodeStatus> knownNodes, String reason, NodeLifecycle lifecycleInExistingDatacenters) {
+    private List<NodeStatus> findAbsentNodes(
+            List<NodeStatus> knownNodes, String reason, NodeLifecycle lifecycleInExistingDatacenters) {
         InventoryMatcher matcher = new InventoryMatcher(knownNodes);
         List<NodeStatus> absentNodes = new ArrayList<>();
         for (Datacenter datacenter : cluster.datacenters()) {
@@ -114,7 +117,8 @@ final class NodeStatusMerger {
         return absentNodes;
     }
 
-    private List<NodeStatus> findAbsentNodesIn(Datacenter datacenter, InventoryMatcher matcher, NodeLifecycle lifecycle, String reason) {
+    private List<NodeStatus> findAbsentNodesIn(
+            Datacenter datacenter, InventoryMatcher matcher, NodeLifecycle lifecycle, String reason) {
         ClusterName name = cluster.name();
         return datacenter.nodes(name).stream()
                 .filter(node -> !matcher.tryMatch(datacenter.name(), node))

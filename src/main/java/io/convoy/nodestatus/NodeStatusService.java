@@ -25,7 +25,11 @@ public class NodeStatusService {
     private final StatusProbeRunner probeRunner;
     private final NodeStatusConfig config;
 
-    NodeStatusService(ClusterStatusEvaluator evaluator, ClusterStatusCache cache, StatusProbeRunner probeRunner, NodeStatusConfig config) {
+    NodeStatusService(
+            ClusterStatusEvaluator evaluator,
+            ClusterStatusCache cache,
+            StatusProbeRunner probeRunner,
+            NodeStatusConfig config) {
         this.evaluator = evaluator;
         this.cache = cache;
         this.probeRunner = probeRunner;
@@ -56,7 +60,8 @@ public class NodeStatusService {
             probeRunner.probeAsync(cluster).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             LOG.debugf(
-                    "Cluster %s did not answer within %s; Convoy reports the last known state", cluster.name(), timeout);
+                    "Cluster %s did not answer within %s; Convoy reports the last known state",
+                    cluster.name(), timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
@@ -74,8 +79,9 @@ public class NodeStatusService {
      * thread is blocked meanwhile.
      */
     public Uni<ClusterStatus> awaitChange(Cluster cluster, long knownVersion, Duration timeout) {
-        ClusterStatus status =
-                timeout.isZero() ? readCurrent(cluster) : cache.findCached(cluster.name()).orElseGet(() -> readCurrent(cluster));
+        ClusterStatus status = timeout.isZero()
+                ? readCurrent(cluster)
+                : cache.findCached(cluster.name()).orElseGet(() -> readCurrent(cluster));
         return status.version() != knownVersion || timeout.isZero()
                 ? Uni.createFrom().item(status)
                 : cache.awaitChange(cluster.name(), knownVersion, timeout);

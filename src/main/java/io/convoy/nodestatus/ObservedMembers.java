@@ -19,8 +19,8 @@ public class ObservedMembers {
     @Transactional
     public List<String> findAddresses(ClusterName cluster) {
         return store.findObservation(cluster).nodes().stream()
-                .filter(node ->
-                        node.lifecycle() == NodeLifecycle.RUNNING && !node.address().isEmpty())
+                .filter(node -> node.lifecycle() == NodeLifecycle.RUNNING
+                        && !node.address().isEmpty())
                 .map(NodeStatus::address)
                 .toList();
     }

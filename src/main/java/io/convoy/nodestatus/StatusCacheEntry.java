@@ -51,10 +51,12 @@ final class StatusCacheEntry {
 
     /** Caches a status that was read from the database, and passes it to the waiters that know another version. */
     void publish(ClusterStatus status, long readAt) {
-        ClusterStatus newest =
-                storeIfNewer(new CachedStatus(status, readAt, System.nanoTime())).status();
+        ClusterStatus newest = storeIfNewer(new CachedStatus(status, readAt, System.nanoTime()))
+                .status();
         confirmUnchangedAt(readAt);
-        waiters.stream().filter(waiter -> waiter.isSatisfiedBy(newest)).forEach(waiter -> completeWaiter(waiter, newest));
+        waiters.stream()
+                .filter(waiter -> waiter.isSatisfiedBy(newest))
+                .forEach(waiter -> completeWaiter(waiter, newest));
     }
 
     /** Keeps and returns the newer status, because concurrent reads can arrive out of order. */
@@ -80,7 +82,9 @@ final class StatusCacheEntry {
         recordRequest();
         CachedStatus latest = cached;
         long lastConfirmedAt = confirmedAt;
-        return latest != null && lastConfirmedAt - invalidatedAt > 0 && System.nanoTime() - lastConfirmedAt < CONFIRMATION_TTL_NANOS
+        return latest != null
+                        && lastConfirmedAt - invalidatedAt > 0
+                        && System.nanoTime() - lastConfirmedAt < CONFIRMATION_TTL_NANOS
                 ? Optional.of(latest.status())
                 : Optional.empty();
     }

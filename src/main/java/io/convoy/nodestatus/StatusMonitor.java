@@ -22,7 +22,11 @@ class StatusMonitor {
     private final NodeStatusConfig config;
 
     StatusMonitor(
-            WatchedClusters watchedClusters, ClusterStatusEvaluator evaluator, StatusProbeRunner probeRunner, InventoryStore inventory, NodeStatusConfig config) {
+            WatchedClusters watchedClusters,
+            ClusterStatusEvaluator evaluator,
+            StatusProbeRunner probeRunner,
+            InventoryStore inventory,
+            NodeStatusConfig config) {
         this.watchedClusters = watchedClusters;
         this.evaluator = evaluator;
         this.probeRunner = probeRunner;

@@ -1,8 +1,8 @@
 package io.convoy.nodestatus;
 
 import io.convoy.base.ClusterName;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.inventory.model.Cluster;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -36,7 +36,8 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
      * @param version the status version, which is 0 before the first report
      * @param fingerprint the fingerprint of the status that was reported under that version
      */
-    record StoredStatus(long version, ClusterObservation observation, String fingerprint, Optional<Instant> requestedAt) {}
+    record StoredStatus(
+            long version, ClusterObservation observation, String fingerprint, Optional<Instant> requestedAt) {}
 
     StoredStatus findOrCreate(ClusterName cluster) {
         return find("cluster", cluster.value())
@@ -73,7 +74,8 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
     private StoredStatus toStoredStatus(StatusRow row) {
         // Updates bypass Hibernate's session, so an attached row would become stale.
         getEntityManager().detach(row);
-        return new StoredStatus(row.version, parseObservation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
+        return new StoredStatus(
+                row.version, parseObservation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
     }
 
     /** Stores an observation unless a later one is already stored. */

@@ -24,8 +24,9 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
      */
     static Verdict of(ClusterObservation observation, SchemaPermission freeze, Instant now, Duration timeToLive) {
         Optional<String> unknownReason = findReasonUnknown(observation, now, timeToLive);
-        List<NodeStatus> nodes =
-                unknownReason.map(reason -> markAllUnavailable(observation.nodes(), reason)).orElse(observation.nodes());
+        List<NodeStatus> nodes = unknownReason
+                .map(reason -> markAllUnavailable(observation.nodes(), reason))
+                .orElse(observation.nodes());
         Optional<String> unavailableReason = unknownReason.or(() -> describeUnavailableMembers(nodes));
         SchemaPermission permissionByNodes = unavailableReason
                 .map(reason -> SchemaPermission.refused(reason, timeToLive))
@@ -33,7 +34,8 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
         return new Verdict(unavailableReason.isEmpty(), freeze.allowed() ? permissionByNodes : freeze, nodes);
     }
 
-    private static Optional<String> findReasonUnknown(ClusterObservation observation, Instant now, Duration timeToLive) {
+    private static Optional<String> findReasonUnknown(
+            ClusterObservation observation, Instant now, Duration timeToLive) {
         if (observation.asOf().isEmpty()) {
             return Optional.of("Convoy has not checked the cluster yet");
         }
@@ -55,7 +57,9 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
         }
         List<NodeStatus> unavailableNodes =
                 members.stream().filter(node -> !node.fullyAvailable()).toList();
-        return unavailableNodes.isEmpty() ? Optional.empty() : Optional.of(formatUnavailableNodes(unavailableNodes, members.size()));
+        return unavailableNodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(formatUnavailableNodes(unavailableNodes, members.size()));
     }
 
     private static String formatUnavailableNodes(List<NodeStatus> unavailableNodes, int memberCount) {
@@ -63,13 +67,16 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
                 .limit(MAX_NAMED_NODES)
                 .map(node -> node.name() + " (" + node.lifecycle() + ": " + node.reason() + ")")
                 .collect(Collectors.joining(", "));
-        String suffix = unavailableNodes.size() > MAX_NAMED_NODES ? " and " + (unavailableNodes.size() - MAX_NAMED_NODES) + " more" : "";
+        String suffix = unavailableNodes.size() > MAX_NAMED_NODES
+                ? " and " + (unavailableNodes.size() - MAX_NAMED_NODES) + " more"
+                : "";
         return unavailableNodes.size() + " of " + memberCount + " nodes are not fully available: " + nodeList + suffix;
     }
 
     /** Returns a digest that is equal for verdicts that clients cannot distinguish, ignoring estimated times. */
     String fingerprint() {
-        List<NodeStatus> stableNodes = nodes.stream().map(NodeStatus::withoutEstimate).toList();
+        List<NodeStatus> stableNodes =
+                nodes.stream().map(NodeStatus::withoutEstimate).toList();
         return Digest.of(new Verdict(fullyAvailable, schemaChanges, stableNodes).toString())
                 .value();
     }

@@ -39,10 +39,12 @@ public class NodeDeletionGuard {
 
     /** Returns an outcome if the cluster still uses any of the given nodes of the step. */
     Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
-        return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes).or(() -> check.withdrawNodes(context, step, nodes)));
+        return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes)
+                .or(() -> check.withdrawNodes(context, step, nodes)));
     }
 
-    private Optional<Outcome> findFirstObstacle(RetireNodes step, Function<NodeMembershipCheck, Optional<Outcome>> query) {
+    private Optional<Outcome> findFirstObstacle(
+            RetireNodes step, Function<NodeMembershipCheck, Optional<Outcome>> query) {
         return membershipChecks.stream()
                 .filter(membershipCheck -> membershipCheck.supportsSoftware(step.software()))
                 .flatMap(membershipCheck -> query.apply(membershipCheck).stream())
@@ -53,6 +55,7 @@ public class NodeDeletionGuard {
         List<Difference> differences = driftChecker.findUnacceptedDrift(context.run());
         return differences.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Outcome.Blocked("No node was deleted. " + Difference.describeDrift(differences), RECHECK_INTERVAL));
+                : Optional.of(new Outcome.Blocked(
+                        "No node was deleted. " + Difference.describeDrift(differences), RECHECK_INTERVAL));
     }
 }

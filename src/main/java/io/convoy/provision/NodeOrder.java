@@ -83,8 +83,9 @@ public record NodeOrder(
     public static NodeOrder of(Cluster cluster, RetireNodes step, PlannedNode node) {
         ProvisionNodes unconfigured =
                 new ProvisionNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Map.of());
-        Map<String, String> settings =
-                node.number().map(number -> Map.of(NODE_ID_KEY, number.toString())).orElse(Map.of());
+        Map<String, String> settings = node.number()
+                .map(number -> Map.of(NODE_ID_KEY, number.toString()))
+                .orElse(Map.of());
         return of(cluster, unconfigured, node, settings, step.ports().orElse(Map.of()));
     }
 
@@ -128,11 +129,12 @@ public record NodeOrder(
         }
 
         private static Placement of(Cluster cluster, String datacenter, PlannedNode node) {
-            Optional<Datacenter> inventoryDatacenter = cluster.findDatacenter(datacenter).or(() -> cluster.target().stream()
-                    .flatMap(target -> target.datacenters().stream())
-                    .map(MigrationTarget.TargetDatacenter::datacenter)
-                    .filter(planned -> planned.name().equals(datacenter))
-                    .findFirst());
+            Optional<Datacenter> inventoryDatacenter = cluster.findDatacenter(datacenter)
+                    .or(() -> cluster.target().stream()
+                            .flatMap(target -> target.datacenters().stream())
+                            .map(MigrationTarget.TargetDatacenter::datacenter)
+                            .filter(planned -> planned.name().equals(datacenter))
+                            .findFirst());
             return new Placement(
                     datacenter,
                     node.rack(),

@@ -2,11 +2,11 @@ package io.convoy.provision;
 
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.plan.model.PlannedNode;
 import java.util.Arrays;
@@ -54,8 +54,10 @@ public final class NodePorts {
             Stream<Endpoint> sourceServers =
                     cluster.match(any -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata).stream()
                             .flatMap(metadata -> metadata.servers().stream());
-            Stream<Endpoint> targetServers = cluster.target().stream().flatMap(target -> target.zookeeperServers().stream());
-            portOf(node, Stream.concat(sourceServers, targetServers).toList()).ifPresent(port -> ports.put(CLIENT, port));
+            Stream<Endpoint> targetServers =
+                    cluster.target().stream().flatMap(target -> target.zookeeperServers().stream());
+            portOf(node, Stream.concat(sourceServers, targetServers).toList())
+                    .ifPresent(port -> ports.put(CLIENT, port));
         } else if (isDedicatedController(cluster, node)) {
             return new TreeMap<>(Map.of(CONTROLLER, DEFAULT_CONTROLLER_PORT));
         } else if (software.equals(cluster.kind().word())) {
@@ -63,7 +65,8 @@ public final class NodePorts {
                             cluster.access().stream(), cluster.target().flatMap(MigrationTarget::access).stream())
                     .flatMap(access -> access.contactPoints().stream())
                     .toList();
-            portOf(node, endpoints).ifPresent(port -> ports.put(cluster.kind() == ClusterKind.KAFKA ? CLIENT : CQL, port));
+            portOf(node, endpoints)
+                    .ifPresent(port -> ports.put(cluster.kind() == ClusterKind.KAFKA ? CLIENT : CQL, port));
             cluster.access().flatMap(Access::jmx).ifPresent(jmx -> ports.put(JMX, jmx.port()));
         }
         return ports;
@@ -88,7 +91,8 @@ public final class NodePorts {
             }
             case "zookeeper" -> {
                 putIfValid(ports, CLIENT, settings.get("clientPort"));
-                Matcher serverLine = ZOOKEEPER_SERVER.matcher(settings.getOrDefault("server." + settings.get(NodeOrder.NODE_ID_KEY), ""));
+                Matcher serverLine = ZOOKEEPER_SERVER.matcher(
+                        settings.getOrDefault("server." + settings.get(NodeOrder.NODE_ID_KEY), ""));
                 if (serverLine.matches()) {
                     putIfValid(ports, QUORUM, serverLine.group(1));
                     putIfValid(ports, ELECTION, serverLine.group(2));

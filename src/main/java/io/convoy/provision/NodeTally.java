@@ -34,7 +34,8 @@ final class NodeTally {
         if (!failures.isEmpty()) {
             return Outcome.retry(failures);
         }
-        long reachedCount = states.values().stream().filter(desiredState::isInstance).count();
+        long reachedCount =
+                states.values().stream().filter(desiredState::isInstance).count();
         String summary = reachedCount + " of " + states.size() + " nodes " + verb;
         if (reachedCount == states.size()) {
             return new Outcome.Done(Stream.concat(Stream.of(summary + ": " + joinNodeNames()), diagnostics())
@@ -90,6 +91,8 @@ final class NodeTally {
                         && !underway.detail().isEmpty()
                 ? underway.detail()
                 : state.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-        return state.diagnostics().isEmpty() ? description : description + " (standard error: " + state.diagnostics() + ")";
+        return state.diagnostics().isEmpty()
+                ? description
+                : description + " (standard error: " + state.diagnostics() + ")";
     }
 }

@@ -72,7 +72,9 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             // Each check of the guard reads the whole cluster, and the operator may take hours. An answer wakes the
             // step at once.
             return new Outcome.NeedsOperator(
-                    needsOperator.progress(), needsOperator.request(), settings.askAgain().multipliedBy(5));
+                    needsOperator.progress(),
+                    needsOperator.request(),
+                    settings.askAgain().multipliedBy(5));
         }
         if (!(outcome instanceof Outcome.Done done)) {
             return outcome;

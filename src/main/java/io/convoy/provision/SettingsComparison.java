@@ -1,7 +1,7 @@
 package io.convoy.provision;
 
-import io.convoy.execution.run.Outcome;
 import io.convoy.base.Plurals;
+import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Provisioning;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,9 @@ public final class SettingsComparison {
         keys.add(key);
         if (!expected.equals(actual)) {
             (isCritical ? criticalMismatches : otherMismatches)
-                    .computeIfAbsent(new Mismatch(key, formatValue(expected), formatValue(actual)), unused -> new LinkedHashSet<>())
+                    .computeIfAbsent(
+                            new Mismatch(key, formatValue(expected), formatValue(actual)),
+                            unused -> new LinkedHashSet<>())
                     .add(node);
         }
     }
@@ -96,7 +98,8 @@ public final class SettingsComparison {
         describeMismatches(criticalMismatches).forEach(line -> lines.add("Critical difference: " + line));
         describeMismatches(otherMismatches).forEach(line -> lines.add("Other difference: " + line));
         deliberateChanges.forEach((key, value) -> lines.add("Chosen in target.settings: " + key + " is " + value));
-        notChecked.forEach((description, affectedNodes) -> lines.add("Not checked on " + String.join(", ", affectedNodes) + ": " + description));
+        notChecked.forEach((description, affectedNodes) ->
+                lines.add("Not checked on " + String.join(", ", affectedNodes) + ": " + description));
         return lines;
     }
 

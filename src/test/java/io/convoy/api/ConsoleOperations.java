@@ -46,7 +46,8 @@ final class ConsoleOperations {
             }
         }
         String path = (pathOf(method.getDeclaringClass()) + pathOf(method)).replaceAll(": [^/]*}", "}");
-        return new FuzzRequestGenerator.FuzzTarget(method.isAnnotationPresent(GET.class) ? "GET" : "POST", path, operation);
+        return new FuzzRequestGenerator.FuzzTarget(
+                method.isAnnotationPresent(GET.class) ? "GET" : "POST", path, operation);
     }
 
     private static String pathOf(AnnotatedElement element) {
@@ -56,10 +57,16 @@ final class ConsoleOperations {
     }
 
     private static void addParameter(AnnotatedElement element, ObjectNode operation) {
-        BiConsumer<String, String> add = (location, name) ->
-                operation.withArray("parameters").addObject().put("in", location).put("name", name);
-        Stream.ofNullable(element.getAnnotation(PathParam.class)).forEach(annotation -> add.accept("path", annotation.value()));
-        Stream.ofNullable(element.getAnnotation(QueryParam.class)).forEach(annotation -> add.accept("query", annotation.value()));
-        Stream.ofNullable(element.getAnnotation(FormParam.class)).forEach(annotation -> add.accept("form", annotation.value()));
+        BiConsumer<String, String> add = (location, name) -> operation
+                .withArray("parameters")
+                .addObject()
+                .put("in", location)
+                .put("name", name);
+        Stream.ofNullable(element.getAnnotation(PathParam.class))
+                .forEach(annotation -> add.accept("path", annotation.value()));
+        Stream.ofNullable(element.getAnnotation(QueryParam.class))
+                .forEach(annotation -> add.accept("query", annotation.value()));
+        Stream.ofNullable(element.getAnnotation(FormParam.class))
+                .forEach(annotation -> add.accept("form", annotation.value()));
     }
 }

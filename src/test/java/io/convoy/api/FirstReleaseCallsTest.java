@@ -60,7 +60,9 @@ class FirstReleaseCallsTest {
     @Test
     void theProgramIsWrittenBackAsItWasReadAndOnlyNewEmptySelectorsAreRefused() {
         String emptied = "{name: emptied, select: 'team=dissolved'}";
-        ProgramCalls.putProgram("waves: [" + emptied + "]", "?allowEmpty=true").then().statusCode(200);
+        ProgramCalls.putProgram("waves: [" + emptied + "]", "?allowEmpty=true")
+                .then()
+                .statusCode(200);
 
         put(get("/api/v1/program").asString()).then().statusCode(200);
         put("waves: [{name: typo, select: 'team=shoop'}, " + emptied + "]")

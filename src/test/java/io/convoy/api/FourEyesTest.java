@@ -72,7 +72,8 @@ class FourEyesTest {
 
     @Test
     void whoHadAPlanMadeDoesNotApproveItAndWhoApprovedItDoesNotStartIt() {
-        String digest = withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
+        String digest =
+                withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
 
         approve(ann, digest)
                 .then()
@@ -90,14 +91,16 @@ class FourEyesTest {
 
     @Test
     void anotherTokenOfTheSamePersonIsNoOtherPerson() {
-        String digest = withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
+        String digest =
+                withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
 
         approve(createToken("ann", "administrator"), digest).then().statusCode(403);
     }
 
     @Test
     void whoStartedTheWaveDoesNotApproveWhatThenStarts() {
-        String digest = withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
+        String digest =
+                withToken(ann).post(plans).then().statusCode(201).extract().path("digest");
         withToken(bob).post("/api/v1/waves/two/start").then().statusCode(200);
 
         approve(bob, digest).then().statusCode(403).body("detail", containsString("You started the wave"));

@@ -96,7 +96,8 @@ final class FuzzRequestGenerator {
             if (!form.isEmpty()) {
                 form.removeIf(parameterText -> random.nextInt(10) == 0);
                 byte[] body = String.join("&", form).getBytes(StandardCharsets.UTF_8);
-                headers.addAll(List.of("Content-Type: " + ConsoleOperations.FORM_MEDIA_TYPE, "Content-Length: " + body.length));
+                headers.addAll(List.of(
+                        "Content-Type: " + ConsoleOperations.FORM_MEDIA_TYPE, "Content-Length: " + body.length));
                 return toHttpBytes(target.verb() + " " + path, headers, body);
             }
             return buildWithBody(target, path + (query.isEmpty() ? "" : "?" + String.join("&", query)), headers);
@@ -108,7 +109,8 @@ final class FuzzRequestGenerator {
                 return toHttpBytes(target.verb() + " " + uri, headers, new byte[0]);
             }
             String type = content.fieldNames().next();
-            byte[] body = generateBody(target.path(), content.path(type).path("schema")).getBytes(StandardCharsets.UTF_8);
+            byte[] body = generateBody(target.path(), content.path(type).path("schema"))
+                    .getBytes(StandardCharsets.UTF_8);
             headers.add("Content-Type: " + (type.equals("*/*") ? "application/yaml" : type));
             headers.add("Content-Length: " + body.length);
             return toHttpBytes(target.verb() + " " + uri, headers, body);
@@ -144,7 +146,8 @@ final class FuzzRequestGenerator {
                     "Accept-Language");
             return random.nextInt(3) > 0
                     ? List.of()
-                    : List.of(headerNames.get(random.nextInt(headerNames.size())) + ": " + stripControlCharacters(texts.next()));
+                    : List.of(headerNames.get(random.nextInt(headerNames.size())) + ": "
+                            + stripControlCharacters(texts.next()));
         }
 
         private String generateBody(String path, JsonNode schema) {
@@ -165,8 +168,8 @@ final class FuzzRequestGenerator {
                 ObjectNode object = JSON.objectNode();
                 schema.path("properties")
                         .properties()
-                        .forEach(
-                                field -> object.set(field.getKey(), generateJson(field.getKey(), field.getValue(), depth + 1)));
+                        .forEach(field ->
+                                object.set(field.getKey(), generateJson(field.getKey(), field.getValue(), depth + 1)));
                 return object;
             }
             String type = schema.path("type").toString();

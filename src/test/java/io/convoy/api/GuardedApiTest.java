@@ -84,7 +84,8 @@ class GuardedApiTest {
         planner.resetWithFacts(new Fact("nodes", "3", Fact.Weight.BINDING));
         ClusterName cluster = new ClusterName("gated-" + System.nanoTime());
         RequestSpecification reviewer = withToken(token("administrator"));
-        String file = ApiClusters.inventoryYaml(cluster.value()).replace("cassandra-add-datacenter", FakePlanner.STRATEGY);
+        String file =
+                ApiClusters.inventoryYaml(cluster.value()).replace("cassandra-add-datacenter", FakePlanner.STRATEGY);
         reviewer.body(file).post("/api/v1/inventory/imports").then().statusCode(200);
         String plans = "/api/v1/clusters/" + cluster + "/plans";
         String digest = withToken(token("planner"))

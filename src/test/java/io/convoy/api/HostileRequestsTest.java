@@ -224,7 +224,10 @@ class HostileRequestsTest {
                 .post("/api/v1/runs/{id}/steps/{step}/confirmation", UUID.randomUUID(), " ")
                 .then()
                 .statusCode(422);
-        ProgramCalls.putProgram("waves:\n  - {name: a}: b").then().statusCode(422).body(not(containsString("snakeyaml")));
+        ProgramCalls.putProgram("waves:\n  - {name: a}: b")
+                .then()
+                .statusCode(422)
+                .body(not(containsString("snakeyaml")));
     }
 
     @Test

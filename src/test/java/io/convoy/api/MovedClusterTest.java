@@ -165,7 +165,10 @@ class MovedClusterTest {
                 .then()
                 .statusCode(200)
                 .body(containsString("/api/v1/calendar/feed.ics?token="));
-        form().multiPart("file", "fleet.yaml", ApiClusters.inventoryYaml("from-a-form").getBytes(StandardCharsets.UTF_8))
+        form().multiPart(
+                        "file",
+                        "fleet.yaml",
+                        ApiClusters.inventoryYaml("from-a-form").getBytes(StandardCharsets.UTF_8))
                 .post("/ui/settings/import")
                 .then()
                 .statusCode(200)

@@ -28,7 +28,8 @@ class PermissionTableTest {
     void theDocumentationShowsWhichRoleMayDoWhat() throws IOException {
         String head = "| |" + columns(" %s |") + "\n|---|" + columns("---|") + "\n";
         String lines = Arrays.stream(Permission.values())
-                .map(permission -> "| `" + permission + "`: " + permission.description() + " |" + marks(permission) + "\n")
+                .map(permission ->
+                        "| `" + permission + "`: " + permission.description() + " |" + marks(permission) + "\n")
                 .collect(joining());
 
         assertThat(documented("| | viewer")).isEqualTo(head + lines);

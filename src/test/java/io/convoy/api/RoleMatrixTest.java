@@ -69,8 +69,8 @@ class RoleMatrixTest {
                 expect(allowed, ask(operation, own, token), operation);
                 assertThat(ask(operation, foreign, token))
                         .as("%s of another tenant", operation)
-                        .isEqualTo(
-                                new Answer(404, InventoryStore.clusterNotFound(foreign).detail(), ""));
+                        .isEqualTo(new Answer(
+                                404, InventoryStore.clusterNotFound(foreign).detail(), ""));
             } else if (operation.path().contains("/runs/{id}")) {
                 assertThat(ask(operation, own, token).status()).isEqualTo(404);
             } else {

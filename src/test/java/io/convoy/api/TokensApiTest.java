@@ -1,7 +1,7 @@
 package io.convoy.api;
 
-import static io.convoy.api.TokensForTests.requestToken;
 import static io.convoy.api.TokensForTests.createToken;
+import static io.convoy.api.TokensForTests.requestToken;
 import static io.convoy.api.TokensForTests.withToken;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
@@ -116,7 +116,10 @@ class TokensApiTest {
     void anOrderThatMakesNoSenseSaysWhy() {
         requestToken("ann").then().statusCode(422).body("problems[0].pointer", equalTo("/roles"));
         requestToken("", "viewer").then().statusCode(422).body("problems[0].pointer", equalTo("/name"));
-        requestToken("ann", "boss").then().statusCode(422).body("problems[0].message", containsString("viewer, planner"));
+        requestToken("ann", "boss")
+                .then()
+                .statusCode(422)
+                .body("problems[0].message", containsString("viewer, planner"));
         requestToken("ann", "viewer@environment:prod")
                 .then()
                 .statusCode(422)
@@ -130,7 +133,11 @@ class TokensApiTest {
         String viewer = createToken("eve", "viewer@environment:production", "viewer@tenant:nobody");
 
         get("/api/v1/clusters?q=" + name).then().body("items", hasSize(1));
-        withToken(viewer).get("/api/v1/clusters?q=" + name).then().statusCode(200).body("items", hasSize(0));
+        withToken(viewer)
+                .get("/api/v1/clusters?q=" + name)
+                .then()
+                .statusCode(200)
+                .body("items", hasSize(0));
         withToken(createToken("eve", "viewer@environment:staging"))
                 .get("/api/v1/clusters?q=" + name)
                 .then()
@@ -178,7 +185,11 @@ class TokensApiTest {
     void theAuditRecordTellsOnceWhoTriedWhatTheyMayNot() {
         Response made = requestToken("eve", "viewer");
 
-        withToken(made.path("token")).get("/api/v1/audit").then().statusCode(403).body("missing", equalTo("audit.read"));
+        withToken(made.path("token"))
+                .get("/api/v1/audit")
+                .then()
+                .statusCode(403)
+                .body("missing", equalTo("audit.read"));
         withToken(made.path("token")).get("/api/v1/audit").then().statusCode(403);
 
         get("/api/v1/audit?subject=access&limit=1000")

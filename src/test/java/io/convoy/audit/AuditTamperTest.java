@@ -74,15 +74,19 @@ class AuditTamperTest {
                 "update audit_head set sequence = " + last + ", hash = (select hash from audit_entry where sequence = "
                         + last + ")");
 
-        assertThat(log.verifyChain().isIntact()).as("nothing in the database shows it").isTrue();
-        assertThat(log.verifyChain(List.of(checkpoint)).violation().orElseThrow()).contains("cut off");
+        assertThat(log.verifyChain().isIntact())
+                .as("nothing in the database shows it")
+                .isTrue();
+        assertThat(log.verifyChain(List.of(checkpoint)).violation().orElseThrow())
+                .contains("cut off");
     }
 
     @Test
     void lastEntriesThatWereRewrittenAreFoundByTheHead() throws SQLException {
         rewriteFrom(checkpoint.sequence());
 
-        assertThat(log.verifyChain().violation().orElseThrow()).contains("is not the entry that the log's recorded end names");
+        assertThat(log.verifyChain().violation().orElseThrow())
+                .contains("is not the entry that the log's recorded end names");
     }
 
     @Test
@@ -91,13 +95,15 @@ class AuditTamperTest {
         execute("update audit_head set hash = '" + end.hash().value() + "'");
 
         assertThat(log.verifyChain().isIntact()).isTrue();
-        assertThat(log.verifyChain(List.of(checkpoint)).violation().orElseThrow()).contains("they were rewritten later");
+        assertThat(log.verifyChain(List.of(checkpoint)).violation().orElseThrow())
+                .contains("they were rewritten later");
     }
 
     @Test
     void anEntryBehindTheHeadIsFound() throws SQLException {
         AuditEntry forged = log.readHead()
-                .createNextEntry(log.listEntries(0, 1, java.util.Optional.empty()).get(0).act());
+                .createNextEntry(
+                        log.listEntries(0, 1, java.util.Optional.empty()).get(0).act());
         insert(forged);
 
         assertThat(log.verifyChain().violation().orElseThrow()).contains("was added after the log's recorded end");
@@ -123,12 +129,13 @@ class AuditTamperTest {
     /** Another name in each entry from there on, and all hashes right. */
     private AuditChainHead rewriteFrom(long sequence) throws SQLException {
         List<AuditEntry> old = log.listEntries(sequence - 2, AuditLog.MAX_PAGE_SIZE, java.util.Optional.empty());
-        AuditChainHead chain = new AuditChainHead(old.get(0).sequence(), old.get(0).hash());
+        AuditChainHead chain =
+                new AuditChainHead(old.get(0).sequence(), old.get(0).hash());
         List<AuditEntry> forged = new ArrayList<>();
         for (AuditEntry entry : old.subList(1, old.size())) {
             AuditAction act = entry.act();
-            AuditEntry other =
-                    chain.createNextEntry(new AuditAction(act.at(), new Actor("eve"), act.act(), act.subject(), act.details()));
+            AuditEntry other = chain.createNextEntry(
+                    new AuditAction(act.at(), new Actor("eve"), act.act(), act.subject(), act.details()));
             forged.add(other);
             chain = chain.advanceTo(other);
         }

@@ -25,10 +25,12 @@ class SecretRulesTest {
         SecretReference.SecretAccessRules rules =
                 new SecretReference.SecretAccessRules(List.of("*_CQL", "SHARED"), List.of(), List.of(), List.of());
 
-        assertThat(rules.isReferenceAllowed(new SecretReference("env:ORDERS_CQL"))).isTrue();
+        assertThat(rules.isReferenceAllowed(new SecretReference("env:ORDERS_CQL")))
+                .isTrue();
         assertThat(rules.isReferenceAllowed(new SecretReference("env:SHARED"))).isTrue();
         for (String other : new String[] {"AWS_SECRET_ACCESS_KEY", "ORDERS_CQL_OLD", "SHARED2", "PATH"}) {
-            assertThat(rules.isReferenceAllowed(new SecretReference("env:" + other))).isFalse();
+            assertThat(rules.isReferenceAllowed(new SecretReference("env:" + other)))
+                    .isFalse();
         }
     }
 
@@ -52,7 +54,8 @@ class SecretRulesTest {
         SecretReference.SecretAccessRules rules =
                 new SecretReference.SecretAccessRules(List.of(), List.of(secrets), List.of(tokens), List.of());
 
-        assertThat(rules.isReferenceAllowed(new SecretReference("file:" + allowed))).isTrue();
+        assertThat(rules.isReferenceAllowed(new SecretReference("file:" + allowed)))
+                .isTrue();
         for (Path other : List.of(outside, link, tokens, secrets, secrets.resolve("../shadow"), Path.of("/dev/zero"))) {
             assertThat(rules.isReferenceAllowed(new SecretReference("file:" + other)))
                     .as(other.toString())
@@ -82,7 +85,8 @@ class SecretRulesTest {
                 List.of(),
                 List.of("orders/cql", "fleet/*", "fleet/convoy-hook", "*", "*/*"));
 
-        assertThat(rules.isReferenceAllowed(new SecretReference("kubernetes:" + place))).isEqualTo(isAllowed);
+        assertThat(rules.isReferenceAllowed(new SecretReference("kubernetes:" + place)))
+                .isEqualTo(isAllowed);
     }
 
     @Test

@@ -2,12 +2,12 @@ package io.convoy.compatibility;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.DataLoadSpec;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.Lab;
@@ -73,7 +73,8 @@ final class FixtureLab {
             case "payments" -> startKafka(lab, broker(name, "127.242.1"), "4MiB");
             case "clicks" -> {
                 ZooKeeperLayout ensemble = new ZooKeeperLayout(new ClusterName(name), "zookeeper", "127.243.9", 1);
-                lab.defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders()).start();
+                lab.defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders())
+                        .start();
                 startKafka(lab, broker(name, "127.243.1").onZooKeeper("127.243.9.1:2181/clicks"), "1MiB");
             }
             case "trips" -> startKafka(lab, broker(name, "127.244.1"), "1MiB");

@@ -2,10 +2,10 @@ package io.convoy.compatibility;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.Lab;
@@ -37,7 +37,8 @@ final class KubernetesFixtureLab {
             kubernetes.createCluster(SHOP, List.of(DATACENTER));
             DataLoader.load(
                     LabAccounts.operatorLogin(kubernetes.findNodeAddresses(DATACENTER), DATACENTER),
-                    new DataLoadSpec(List.of(KeyspaceLayout.inDatacenter("shop", DATACENTER, 2)), ByteSize.parse("4MiB")),
+                    new DataLoadSpec(
+                            List.of(KeyspaceLayout.inDatacenter("shop", DATACENTER, 2)), ByteSize.parse("4MiB")),
                     progress -> {});
             Files.createFile(Path.of("shop.ready"));
             System.in.readAllBytes();

@@ -1,6 +1,5 @@
 package io.convoy.compatibility;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.plan.model.StepTypes;

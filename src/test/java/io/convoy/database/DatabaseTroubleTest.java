@@ -29,7 +29,8 @@ class DatabaseTroubleTest {
 
     @Test
     void aPoolThatHasNoConnectionIsTroubleToo() {
-        assertThat(DatabaseFailure.findIn(new SQLException("Acquisition timeout"))).isPresent();
+        assertThat(DatabaseFailure.findIn(new SQLException("Acquisition timeout")))
+                .isPresent();
     }
 
     @Test

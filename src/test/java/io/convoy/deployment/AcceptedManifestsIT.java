@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A real API server would take what the chart and {@code k8s/rbac} have, and knows every field of it. */
 class AcceptedManifestsIT {
 
-    private static final LabKubernetesClient API = TestKubernetes.lab().newCluster().api();
+    private static final LabKubernetesClient API =
+            TestKubernetes.lab().newCluster().api();
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RELEASE = "convoy";
     private static final String DRY_RUN = "?dryRun=All&fieldValidation=Strict";
@@ -34,7 +35,8 @@ class AcceptedManifestsIT {
     static void createNamespaces() {
         for (String name : List.of(RELEASE, "orders", "k8ssandra-operator")) {
             API.createIfAbsent(
-                    LabResourceKind.NAMESPACE.collectionPath(), JSON.valueToTree(Map.of("metadata", Map.of("name", name))));
+                    LabResourceKind.NAMESPACE.collectionPath(),
+                    JSON.valueToTree(Map.of("metadata", Map.of("name", name))));
         }
     }
 
@@ -81,7 +83,9 @@ class AcceptedManifestsIT {
                 .map(resource -> {
                     LabResourceKind kind =
                             new LabResourceKind(group, resource.path("name").asText());
-                    return resource.path("namespaced").asBoolean() ? kind.namespacePath(namespace(manifest)) : kind.collectionPath();
+                    return resource.path("namespaced").asBoolean()
+                            ? kind.namespacePath(namespace(manifest))
+                            : kind.collectionPath();
                 })
                 .findFirst();
         path.ifPresent(there -> API.create(there + DRY_RUN, JSON.<ObjectNode>valueToTree(manifest.tree())));

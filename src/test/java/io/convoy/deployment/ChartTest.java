@@ -80,7 +80,8 @@ class ChartTest {
                 .allSatisfy(manifest -> {
                     assertThat(manifest.findAllValues("readOnlyRootFilesystem")).containsExactly(true);
                     assertThat(manifest.findAllValues("runAsNonRoot")).containsExactly(true);
-                    assertThat(manifest.findAllValues("allowPrivilegeEscalation")).containsExactly(false);
+                    assertThat(manifest.findAllValues("allowPrivilegeEscalation"))
+                            .containsExactly(false);
                     assertThat(manifest.findAllValues("drop")).containsExactly(List.of("ALL"));
                     assertThat(manifest.findAllValues("automountServiceAccountToken"))
                             .containsExactly(false);
@@ -136,7 +137,8 @@ class ChartTest {
     @ParameterizedTest
     @ValueSource(strings = {"replica", "image.name", "database.password", "settings.password"})
     void aValueThatDoesNotExistIsRefused(String value) {
-        assertThatThrownBy(() -> HelmChart.renderYaml(Map.of(value, "3"))).hasMessageContaining(value.replaceAll(".*\\.", ""));
+        assertThatThrownBy(() -> HelmChart.renderYaml(Map.of(value, "3")))
+                .hasMessageContaining(value.replaceAll(".*\\.", ""));
     }
 
     private static Manifest one(List<Manifest> manifests, String kind) {

@@ -46,8 +46,9 @@ class KustomizeTest {
 
     /** The objects that are there only with these values. */
     private static String added(Map<String, ?> values) {
-        Set<String> usual =
-                HelmChart.renderManifests(USUAL).stream().map(KustomizeTest::identity).collect(Collectors.toSet());
+        Set<String> usual = HelmChart.renderManifests(USUAL).stream()
+                .map(KustomizeTest::identity)
+                .collect(Collectors.toSet());
         return Arrays.stream(HelmChart.renderYaml(values).split("(?m)^---\n"))
                 .filter(document -> !document.isBlank())
                 .filter(document ->

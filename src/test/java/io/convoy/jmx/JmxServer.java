@@ -70,7 +70,10 @@ public final class JmxServer implements AutoCloseable {
 
     @SuppressWarnings("BanJNDI")
     private JmxServer(
-            ObjectName bean, Supplier<Object> valueSupplier, RMIServerSocketFactory registrySockets, RMIServerSocketFactory connectorSockets)
+            ObjectName bean,
+            Supplier<Object> valueSupplier,
+            RMIServerSocketFactory registrySockets,
+            RMIServerSocketFactory connectorSockets)
             throws IOException, JMException {
         port = freePort();
         registry = LocateRegistry.createRegistry(port, null, registrySockets);

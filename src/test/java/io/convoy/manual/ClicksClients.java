@@ -65,7 +65,9 @@ record ClicksClients(OperatorShell shell, int generation) {
     }
 
     List<String> acknowledgedValues() {
-        return CLIENTS.stream().flatMap(client -> readValues(client, ACKNOWLEDGED_EVENT)).toList();
+        return CLIENTS.stream()
+                .flatMap(client -> readValues(client, ACKNOWLEDGED_EVENT))
+                .toList();
     }
 
     List<JsonNode> readErrors() {

@@ -132,7 +132,8 @@ class FirstCassandraMoveIT {
         List<String> rows = ids.stream().map(id -> id + "=item of " + id).toList();
         for (String node : NEW_NODES) {
             String target = node + " " + NEW_DATACENTER;
-            softly.assertThat(shell.run(SHOP_SCRIPT + "dump " + target).lines()).containsExactlyInAnyOrderElementsOf(rows);
+            softly.assertThat(shell.run(SHOP_SCRIPT + "dump " + target).lines())
+                    .containsExactlyInAnyOrderElementsOf(rows);
             softly.assertThat(shell.run(SHOP_SCRIPT + "tokens " + target)).isEqualToIgnoringNewLines("16");
         }
     }

@@ -139,7 +139,8 @@ final class OperatorShell implements AfterEachCallback {
             Process process = startScript(script, output);
             if (!process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 killProcessTree(process.toHandle());
-                throw new AssertionError("'" + script + "' did not end in " + COMMAND_TIMEOUT + ":\n" + readFile(output));
+                throw new AssertionError(
+                        "'" + script + "' did not end in " + COMMAND_TIMEOUT + ":\n" + readFile(output));
             }
             Result result = new Result(process.exitValue(), readFile(output));
             Files.delete(output);

@@ -61,7 +61,8 @@ final class RunObserver {
                     String id = getJson("/runs?limit=1&cluster=" + cluster)
                             .at("/items/0/id")
                             .asText();
-                    return StreamSupport.stream(getJson("/runs/" + id).path("steps").spliterator(), false)
+                    return StreamSupport.stream(
+                                    getJson("/runs/" + id).path("steps").spliterator(), false)
                             .anyMatch(step -> step.path("id").asText().endsWith(idSuffix)
                                     && !step.path("status").asText().equals("PENDING"));
                 });
@@ -94,7 +95,8 @@ final class RunObserver {
     }
 
     private Optional<String> findStepUnderWay(String idSuffix) throws IOException {
-        JsonNode latestRun = getJson("/runs?limit=1&cluster=" + cluster).path("items").path(0);
+        JsonNode latestRun =
+                getJson("/runs?limit=1&cluster=" + cluster).path("items").path(0);
         if (latestRun.isMissingNode()) {
             return Optional.empty();
         }

@@ -42,7 +42,8 @@ class NodeListTest {
     void aMemberThatIsNoLongerToldOfHasBeenDeletedAndDoesNotCount() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeStatusMerger(cluster, List.of(), before, LATER).mergeObservation(ring("10.0.0.1", "10.0.0.2"));
+        List<NodeStatus> after =
+                new NodeStatusMerger(cluster, List.of(), before, LATER).mergeObservation(ring("10.0.0.1", "10.0.0.2"));
 
         assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(NodeLifecycle.DELETED);
         assertThat(of(after, "orders-dc_old-3").member()).isFalse();
@@ -61,7 +62,8 @@ class NodeListTest {
     void whenTheClusterDoesNotAnswerItsNodesAreUnreachableAndThePlannedOnesStayPlanned() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeStatusMerger(cluster, List.of(), before, LATER).mergeFailure("connection refused");
+        List<NodeStatus> after =
+                new NodeStatusMerger(cluster, List.of(), before, LATER).mergeFailure("connection refused");
 
         assertThat(of(after, "orders-dc_old-1").lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
         assertThat(of(after, "orders-dc_new-1").lifecycle()).isEqualTo(NodeLifecycle.PLANNED);
@@ -90,6 +92,13 @@ class NodeListTest {
     private static ObservedNode observed(String address, String datacenter, NodeLifecycle lifecycle) {
         String rack = "rack" + address.charAt(address.length() - 1);
         return new ObservedNode(
-                address, address, datacenter, rack, lifecycle, Optional.empty(), lifecycle == NodeLifecycle.RUNNING, "");
+                address,
+                address,
+                datacenter,
+                rack,
+                lifecycle,
+                Optional.empty(),
+                lifecycle == NodeLifecycle.RUNNING,
+                "");
     }
 }

@@ -40,7 +40,8 @@ class ShownStatusTest {
     void whoHasWaitedLongEnoughIsToldWhatThereIs() {
         shown.publish(version(7), System.nanoTime());
         CompletableFuture<ClusterStatus> patient = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
-        CompletableFuture<ClusterStatus> hasty = shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> hasty =
+                shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
 
         shown.completeExpiredWaiters();
 
@@ -98,7 +99,8 @@ class ShownStatusTest {
     @Test
     void whoeverHasWaitedLongEnoughIsToldOfTheTroubleOfTheDatabase() {
         CompletableFuture<ClusterStatus> patient = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
-        CompletableFuture<ClusterStatus> hasty = shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> hasty =
+                shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
 
         shown.failExpiredWaiters(new IllegalStateException("The database is away"));
 

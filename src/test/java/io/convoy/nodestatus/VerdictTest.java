@@ -41,8 +41,8 @@ class VerdictTest {
 
     @Test
     void staleReadsAsNotAllowedForTheClusterAndEveryNode() {
-        Verdict verdict =
-                judge(ClusterObservation.of(SEEN, List.of(running)), SEEN.plus(TTL).plusMillis(1));
+        Verdict verdict = judge(
+                ClusterObservation.of(SEEN, List.of(running)), SEEN.plus(TTL).plusMillis(1));
 
         assertThat(verdict.fullyAvailable()).isFalse();
         assertThat(verdict.schemaChanges().reason())

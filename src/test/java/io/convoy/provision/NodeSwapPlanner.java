@@ -38,12 +38,18 @@ public final class NodeSwapPlanner implements Planner {
     @Override
     public ChangePlan createPlan(String fleet, Cluster cluster) {
         Datacenter oldDatacenter = cluster.datacenters().get(0);
-        Datacenter newDatacenter = cluster.target().orElseThrow().datacenters().get(0).datacenter();
+        Datacenter newDatacenter =
+                cluster.target().orElseThrow().datacenters().get(0).datacenter();
         Map<String, String> settings = new TreeMap<>(Provisioning.of(cluster).settings());
         settings.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
-        Step provisionStep = new ProvisionNodes(newDatacenter.name(), SOFTWARE, cluster.version(), plannedNodes(cluster, newDatacenter), settings);
+        Step provisionStep = new ProvisionNodes(
+                newDatacenter.name(), SOFTWARE, cluster.version(), plannedNodes(cluster, newDatacenter), settings);
         Step retireStep = new RetireNodes(
-                oldDatacenter.name(), SOFTWARE, cluster.version(), plannedNodes(cluster, oldDatacenter), Optional.of(Map.of("http", PORT)));
+                oldDatacenter.name(),
+                SOFTWARE,
+                cluster.version(),
+                plannedNodes(cluster, oldDatacenter),
+                Optional.of(Map.of("http", PORT)));
         return new ChangePlan(
                 fleet,
                 cluster.name(),

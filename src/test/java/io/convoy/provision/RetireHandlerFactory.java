@@ -16,7 +16,9 @@ public final class RetireHandlerFactory {
     public static StatelessHandler<RetireNodes> create(
             Provisioner provisioner, NodeMembershipCheck membershipCheck, DriftChecker driftChecker) {
         return new RetireNodesHandler(
-                new ProvisionerSelector(() -> provisioner), new NoDelaySettings(), new NodeDeletionGuard(List.of(membershipCheck), driftChecker));
+                new ProvisionerSelector(() -> provisioner),
+                new NoDelaySettings(),
+                new NodeDeletionGuard(List.of(membershipCheck), driftChecker));
     }
 
     record NoDelaySettings() implements ProvisionSettings {

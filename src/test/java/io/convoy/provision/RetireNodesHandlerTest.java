@@ -60,7 +60,8 @@ class RetireNodesHandlerTest {
     void eachNodeIsLookedAtAgainRightBeforeItGoes() {
         NodeMembershipCheck late = new Members() {
             @Override
-            public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+            public Optional<Outcome> findDeletionObstacle(
+                    StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 // Something comes to the second node while the first one is being discarded.
                 if (!there.contains("one")) {
                     members.add("two");

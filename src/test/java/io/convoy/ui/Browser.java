@@ -69,12 +69,16 @@ final class Browser implements AutoCloseable {
                 .start();
         Path portFile = profile.resolve("DevToolsActivePort");
         await().atMost(TIMEOUT)
-                .until(() -> Files.exists(portFile) && Files.readAllLines(portFile).size() > 1);
-        URI pageListUri = URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).get(0) + "/json/list");
+                .until(() ->
+                        Files.exists(portFile) && Files.readAllLines(portFile).size() > 1);
+        URI pageListUri =
+                URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).get(0) + "/json/list");
         URI socket = await().atMost(TIMEOUT)
                 .until(() -> findPageSocket(pageListUri), Optional::isPresent)
                 .orElseThrow();
-        page = http.newWebSocketBuilder().buildAsync(socket, new DevToolsListener()).join();
+        page = http.newWebSocketBuilder()
+                .buildAsync(socket, new DevToolsListener())
+                .join();
         List.of("Page", "Runtime", "Log").forEach(domain -> sendCommand(domain + ".enable", Map.of()));
     }
 
@@ -141,7 +145,8 @@ final class Browser implements AutoCloseable {
 
     /** Evaluates a script in the page and returns its value. A promise is awaited. */
     JsonNode evaluate(String script) {
-        return sendCommand("Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
+        return sendCommand(
+                        "Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
                 .path("result")
                 .path("value");
     }
@@ -167,7 +172,11 @@ final class Browser implements AutoCloseable {
                                         "prefers-color-scheme",
                                         "value",
                                         scheme == ColourScheme.DARK ? "dark" : "light"),
-                                Map.of("name", "forced-colors", "value", scheme == ColourScheme.FORCED ? "active" : "none"),
+                                Map.of(
+                                        "name",
+                                        "forced-colors",
+                                        "value",
+                                        scheme == ColourScheme.FORCED ? "active" : "none"),
                                 // Without this, colours would be measured during the transition between two schemes.
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }

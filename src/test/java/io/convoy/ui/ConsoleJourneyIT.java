@@ -80,9 +80,13 @@ class ConsoleJourneyIT {
                 .tabTo("Why")
                 .type("the owner is back")
                 .activateAndAwait("Resume orders", "What makes you sure");
-        keys.tabTo("What makes you sure").type("she has written").activateAndAwait("Yes, continue with orders", "Moved");
+        keys.tabTo("What makes you sure")
+                .type("she has written")
+                .activateAndAwait("Yes, continue with orders", "Moved");
 
-        keys.activateAndAwait("Replay", "After event 1 of").tabTo("Move through").key("End", 35, "", 0);
+        keys.activateAndAwait("Replay", "After event 1 of")
+                .tabTo("Move through")
+                .key("End", 35, "", 0);
         browser.awaitText("she has written");
         keys.activateAndAwait("Evidence", "orders").activateAndAwait("orders", "Evidence of orders");
         keys.activateAndAwait("Audit", "the owner is away");
@@ -95,8 +99,12 @@ class ConsoleJourneyIT {
         fromFileToStartedWave("clicks");
         awaitState("clicks", "WAITING");
 
-        keys.activateAndAwait("clicks", "<script>alert(1)</script>").activateAndAwait("Follow its run", "Run of clicks");
-        keys.expandSection("Roll back clicks").tabTo("Why").type("not tonight").activateAndAwait("Roll back clicks", "undoes its steps");
+        keys.activateAndAwait("clicks", "<script>alert(1)</script>")
+                .activateAndAwait("Follow its run", "Run of clicks");
+        keys.expandSection("Roll back clicks")
+                .tabTo("Why")
+                .type("not tonight")
+                .activateAndAwait("Roll back clicks", "undoes its steps");
 
         awaitState("clicks", "ROLLED_BACK");
         keys.activateAndAwait("What is proven", "Evidence of clicks");
@@ -104,16 +112,20 @@ class ConsoleJourneyIT {
 
     private void fromFileToStartedWave(String cluster) throws IOException {
         open("/ui/settings");
-        keys.tabTo("File").chooseFile(Files.writeString(PLACE.resolve(cluster + ".yaml"), INVENTORY.formatted(cluster)));
-        keys.activateAndAwait("Show what it would change", "Nothing was stored yet").activateAndAwait("Import it", "Imported");
+        keys.tabTo("File")
+                .chooseFile(Files.writeString(PLACE.resolve(cluster + ".yaml"), INVENTORY.formatted(cluster)));
+        keys.activateAndAwait("Show what it would change", "Nothing was stored yet")
+                .activateAndAwait("Import it", "Imported");
         keys.activateAndAwait("Program", "Change it").activateAndAwait("Change it", "The whole program");
         keys.tabTo("The whole program")
                 .pressControl('a')
                 .type("waves: [{name: %1$s-wave, clusters: [%1$s]}]".formatted(cluster));
-        keys.activateAndAwait("Show what it would do", "What it would do").activateAndAwait("Save the program", "The program was changed");
+        keys.activateAndAwait("Show what it would do", "What it would do")
+                .activateAndAwait("Save the program", "The program was changed");
         keys.activateAndAwait("Now", "Make a plan").activateAndAwait("Make a plan", "With the chosen clusters");
         keys.tabTo("Choose " + cluster).key(" ", 32, " ", 0);
-        keys.activateAndAwait("Show what will happen", "Nothing has been done yet").activateAndAwait("Make plans", "Made plans");
+        keys.activateAndAwait("Show what will happen", "Nothing has been done yet")
+                .activateAndAwait("Make plans", "Made plans");
         keys.activateAndAwait("Now", "Review").activateAndAwait("Review", "While it moves");
         keys.expandSection("Comment")
                 .tabTo("Your comment")

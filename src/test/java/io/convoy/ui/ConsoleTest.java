@@ -212,8 +212,8 @@ class ConsoleTest {
 
     @Test
     void theProgramsNumbersAreTriedInAFormBeforeAnythingIsSaved() {
-        ProgramCalls.putProgram("limits: {clusters: 2}\nwaves: [{name: pilot, soak: P1D, clusters: [" + ApiClusters.importNewCluster()
-                        + "]}]")
+        ProgramCalls.putProgram("limits: {clusters: 2}\nwaves: [{name: pilot, soak: P1D, clusters: ["
+                        + ApiClusters.importNewCluster() + "]}]")
                 .then()
                 .statusCode(200);
         get("/ui/program/change").then().body(containsString("waves › pilot › soak"));

@@ -67,7 +67,9 @@ final class ScreenshotFleet {
         ProgramCalls.putProgram(PROGRAM).then().statusCode(200);
         given().post("/api/v1/waves/pilot/start").then().statusCode(200);
         await().atMost(TIMEOUT).until(() -> findLatestRunId("sessions") != null);
-        sendRunCommand("clicks", "pause", "its disks fill up, look first").then().statusCode(200);
+        sendRunCommand("clicks", "pause", "its disks fill up, look first")
+                .then()
+                .statusCode(200);
         awaitRunState("clicks", "PAUSED");
         awaitRunState("orders", "SUCCEEDED");
         return new ScreenshotFleet();

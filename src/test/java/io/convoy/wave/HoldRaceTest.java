@@ -145,8 +145,9 @@ class HoldRaceTest {
     /** A new approval has a cluster move once more. */
     private void startAgain() {
         coming.stream()
-                .filter(cluster ->
-                        fleet.findRunState(cluster).filter(state -> state.isFinal()).isPresent())
+                .filter(cluster -> fleet.findRunState(cluster)
+                        .filter(state -> state.isFinal())
+                        .isPresent())
                 .forEach(cluster -> fleet.approvePlan(fleet.createPlan(cluster)));
     }
 

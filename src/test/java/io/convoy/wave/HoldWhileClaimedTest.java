@@ -47,7 +47,8 @@ class HoldWhileClaimedTest {
     private final CountDownLatch mayCommit = new CountDownLatch(1);
     private ClusterName cluster = new ClusterName("cluster");
 
-    HoldWhileClaimedTest(RunLedger ledger, HoldService holds, PretendedFleet fleet, EntityManager entities, Clock clock) {
+    HoldWhileClaimedTest(
+            RunLedger ledger, HoldService holds, PretendedFleet fleet, EntityManager entities, Clock clock) {
         this.ledger = ledger;
         this.holds = holds;
         this.fleet = fleet;

@@ -101,15 +101,17 @@ public class PretendedFleet {
 
     /** Ends all active runs of these clusters, as if they had been rolled back. */
     public void endActiveRuns() {
-        await().atMost(Duration.ofMinutes(1)).ignoreException(StaleEpochException.class).until(() -> {
-            inTransaction(() -> {
-                allClusters.stream()
-                        .flatMap(cluster -> store.findActiveRun(cluster).stream())
-                        .forEach(this::markRolledBack);
-                return true;
-            });
-            return true;
-        });
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreException(StaleEpochException.class)
+                .until(() -> {
+                    inTransaction(() -> {
+                        allClusters.stream()
+                                .flatMap(cluster -> store.findActiveRun(cluster).stream())
+                                .forEach(this::markRolledBack);
+                        return true;
+                    });
+                    return true;
+                });
     }
 
     private void markRolledBack(Run run) {

@@ -2,14 +2,14 @@ package io.convoy.cli.commands;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
-import io.convoy.cli.demo.Demo;
 import io.convoy.cli.demo.BankDemoCluster;
 import io.convoy.cli.demo.ClicksDemoCluster;
-import io.convoy.cli.demo.DemoOptions;
-import io.convoy.cli.demo.PaymentsDemoCluster;
+import io.convoy.cli.demo.Demo;
 import io.convoy.cli.demo.DemoDirectory;
+import io.convoy.cli.demo.DemoOptions;
 import io.convoy.cli.demo.K8ssandraDemoCluster;
 import io.convoy.cli.demo.OrdersDemoCluster;
+import io.convoy.cli.demo.PaymentsDemoCluster;
 import io.convoy.cli.output.Narrator;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.lab.files.Installation;
@@ -104,7 +104,8 @@ public final class DemoCommand implements OptionalCommand {
             throw new IllegalStateException("There is no readable file " + file + ": name one with --inventory");
         }
         LoopbackAddresses.requireWholeRange();
-        DemoDirectory directory = DemoDirectory.of(ConvoyHome.of(System.getenv()).ensureExists());
+        DemoDirectory directory =
+                DemoDirectory.of(ConvoyHome.of(System.getenv()).ensureExists());
         Set<String> clusterNames = selectClusters();
         DemoOptions options = new DemoOptions(rollback, together, keep, ByteSize.parse(data), file, clusterNames);
         try (Narrator narrator = new Narrator(spec.commandLine().getOut())) {
@@ -127,11 +128,13 @@ public final class DemoCommand implements OptionalCommand {
     }
 
     private List<String> requireKnownClusters(List<String> requested) {
-        List<String> knownClusters = Stream.of(OrdersDemoCluster.CLUSTER, PaymentsDemoCluster.CLUSTER, ClicksDemoCluster.CLUSTER)
+        List<String> knownClusters = Stream.of(
+                        OrdersDemoCluster.CLUSTER, PaymentsDemoCluster.CLUSTER, ClicksDemoCluster.CLUSTER)
                 .map(ClusterName::value)
                 .toList();
         if (!knownClusters.containsAll(requested)) {
-            throw new ParameterException(spec.commandLine(), "--clusters accepts " + knownClusters + ", not " + requested);
+            throw new ParameterException(
+                    spec.commandLine(), "--clusters accepts " + knownClusters + ", not " + requested);
         }
         return requested;
     }

@@ -6,11 +6,11 @@ import io.convoy.cli.client.ConvoyClient;
 import io.convoy.lab.cassandraclients.BankClient;
 import io.convoy.lab.cassandraclients.BankTables;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.LabTlsKey;
-import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.Lab;
 import java.nio.file.Path;
@@ -28,7 +28,8 @@ public final class BankDemoCluster implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("bank");
 
-    private static final DatacenterLayout SOURCE_LAYOUT = DatacenterLayout.firstDatacenter(CLUSTER.value(), "dc_old", "127.2.1", 3);
+    private static final DatacenterLayout SOURCE_LAYOUT =
+            DatacenterLayout.firstDatacenter(CLUSTER.value(), "dc_old", "127.2.1", 3);
     private static final DatacenterLayout TARGET_LAYOUT = SOURCE_LAYOUT.additionalDatacenter("dc_new", "127.2.2", 3);
 
     private final Lab lab;
@@ -76,7 +77,8 @@ public final class BankDemoCluster implements DemoCluster {
         Map<String, String> settings = new TreeMap<>(key.nodeSettings());
         settings.put("materialized_views_enabled", "true");
         lab.directory().setMachineImage(CLUSTER, key.nodeSecrets());
-        lab.defineCassandraCluster(CLUSTER, SOURCE_LAYOUT.withSettings(settings).orders()).start();
+        lab.defineCassandraCluster(CLUSTER, SOURCE_LAYOUT.withSettings(settings).orders())
+                .start();
         LabAccounts.createRoles(operatorClientConfig());
     }
 
@@ -84,31 +86,36 @@ public final class BankDemoCluster implements DemoCluster {
     public void loadData(ByteSize dataSize) {
         DataLoader.load(
                 operatorClientConfig(),
-                new DataLoadSpec(List.of(KeyspaceLayout.inDatacenter("statements", SOURCE_LAYOUT.datacenter(), 3)), dataSize),
+                new DataLoadSpec(
+                        List.of(KeyspaceLayout.inDatacenter("statements", SOURCE_LAYOUT.datacenter(), 3)), dataSize),
                 progress -> {});
         BankTables.create(operatorClientConfig());
     }
 
     @Override
     public DemoWorkload startWorkload(ConvoyClient client) {
-        BankWorkload workload = new BankWorkload(new BankClient(), applicationClientConfig(SOURCE_LAYOUT), applicationClientConfig(TARGET_LAYOUT));
+        BankWorkload workload = new BankWorkload(
+                new BankClient(), applicationClientConfig(SOURCE_LAYOUT), applicationClientConfig(TARGET_LAYOUT));
         workload.client().start(workload.sourceConfig());
         return workload;
     }
 
     private CqlClientConfig operatorClientConfig() {
-        return LabAccounts.operatorLogin(SOURCE_LAYOUT.addresses(), SOURCE_LAYOUT.datacenter()).withKey(key);
+        return LabAccounts.operatorLogin(SOURCE_LAYOUT.addresses(), SOURCE_LAYOUT.datacenter())
+                .withKey(key);
     }
 
     private CqlClientConfig applicationClientConfig(DatacenterLayout layout) {
-        return LabAccounts.applicationLogin(layout.addresses(), layout.datacenter()).withKey(key);
+        return LabAccounts.applicationLogin(layout.addresses(), layout.datacenter())
+                .withKey(key);
     }
 
     /**
      * The bank's clients. They use lightweight transactions, so they stop in one datacenter before they start in the
      * other.
      */
-    private record BankWorkload(BankClient client, CqlClientConfig sourceConfig, CqlClientConfig targetConfig) implements DemoWorkload {
+    private record BankWorkload(BankClient client, CqlClientConfig sourceConfig, CqlClientConfig targetConfig)
+            implements DemoWorkload {
 
         @Override
         public void startPhase(String name) {}
@@ -129,7 +136,8 @@ public final class BankDemoCluster implements DemoCluster {
             Optional<String> fault = client.stopAndFindFailure(activeConfig)
                     .or(() -> BankTables.findDamage(activeConfig).stream().findFirst());
             List<String> evidence = List.of(
-                    "All " + client.acknowledgedCount() + " acknowledged transactions are there, and none was won twice",
+                    "All " + client.acknowledgedCount()
+                            + " acknowledged transactions are there, and none was won twice",
                     "The view and the index have the rows of their table, which changed all the while",
                     "A quorum finds all " + BankTables.STALE_ROWS + " rows that one old replica lacked");
             return new WorkloadResult(fault.isEmpty() ? evidence : List.of(), "", fault);

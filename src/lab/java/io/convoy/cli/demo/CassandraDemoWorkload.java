@@ -4,11 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ApiErrorException;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.hooks.delivery.Delivery.DeliveryVerdict;
 import io.convoy.lab.cassandraclients.CassandraWitness;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
-import io.convoy.lab.cassandraclients.SchemaPermitSource;
 import io.convoy.lab.cassandraclients.DropReport;
+import io.convoy.lab.cassandraclients.SchemaPermitSource;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.witness.WitnessReport;
 import java.io.UncheckedIOException;
@@ -41,7 +40,10 @@ final class CassandraDemoWorkload implements DemoWorkload {
     private final Supplier<CqlClientConfig> targetConfig;
 
     private CassandraDemoWorkload(
-            CassandraWitness witness, TableDropper dropper, CqlClientConfig sourceConfig, Supplier<CqlClientConfig> targetConfig) {
+            CassandraWitness witness,
+            TableDropper dropper,
+            CqlClientConfig sourceConfig,
+            Supplier<CqlClientConfig> targetConfig) {
         this.witness = witness;
         this.dropper = dropper;
         this.sourceConfig = sourceConfig;
@@ -55,12 +57,15 @@ final class CassandraDemoWorkload implements DemoWorkload {
      * @param targetConfig how they reach it afterwards; it is evaluated only from the cutover on
      */
     static CassandraDemoWorkload start(
-            ConvoyClient client, ClusterName cluster, CqlClientConfig sourceConfig, Supplier<CqlClientConfig> targetConfig) {
+            ConvoyClient client,
+            ClusterName cluster,
+            CqlClientConfig sourceConfig,
+            Supplier<CqlClientConfig> targetConfig) {
         CassandraWitness witness = CassandraWitness.start(sourceConfig, REQUESTS_PER_SECOND);
         witness.beginPhase(ClientImpact.BASELINE_PHASE);
         String permitsPath = "/clusters/" + cluster + "/schema-permits";
-        TableDropper dropper =
-                TableDropper.start(sourceConfig, (keyspace, table) -> requestPermit(client, permitsPath, table), DROP_INTERVAL);
+        TableDropper dropper = TableDropper.start(
+                sourceConfig, (keyspace, table) -> requestPermit(client, permitsPath, table), DROP_INTERVAL);
         return new CassandraDemoWorkload(witness, dropper, sourceConfig, targetConfig);
     }
 
@@ -68,7 +73,8 @@ final class CassandraDemoWorkload implements DemoWorkload {
      * Requests a permit for a schema change, as a customer's job would. If the result is empty, the job tries again
      * later.
      */
-    private static Optional<SchemaPermitSource.SchemaPermit> requestPermit(ConvoyClient client, String permitsPath, String table) {
+    private static Optional<SchemaPermitSource.SchemaPermit> requestPermit(
+            ConvoyClient client, String permitsPath, String table) {
         try {
             JsonNode permit = client.post(permitsPath, Map.of("ttl", "PT60S", "purpose", "change " + table));
             return Optional.of(() -> releasePermit(client, permitsPath, permit));
@@ -123,10 +129,12 @@ final class CassandraDemoWorkload implements DemoWorkload {
                                 + " rows that the cluster acknowledged were read back, from a quorum"
                                 + " and from each node's own copy",
                         impact.describeLatency(),
-                        dropReport.done() + " tables were dropped by a client job; Convoy delayed " + dropReport.deferred()
-                                + " of its schema changes, and none failed"),
+                        dropReport.done() + " tables were dropped by a client job; Convoy delayed "
+                                + dropReport.deferred() + " of its schema changes, and none failed"),
                 report.describe() + dropReport.describe(),
-                impact.diagnoseFault().or(() -> findUnverifiedData(report, nodes)).or(() -> findDropFailures(dropReport)));
+                impact.diagnoseFault()
+                        .or(() -> findUnverifiedData(report, nodes))
+                        .or(() -> findDropFailures(dropReport)));
     }
 
     private static Optional<String> findUnverifiedData(WitnessReport report, List<String> nodes) {

@@ -3,8 +3,8 @@ package io.convoy.cli.demo;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.ZooKeeperLayout;
@@ -23,12 +23,14 @@ public final class ClicksDemoCluster implements DemoCluster {
     private static final int WITNESS_PARTITIONS = 6;
     private static final ZooKeeperLayout ENSEMBLE =
             new ZooKeeperLayout(new ClusterName("shared"), "zk_old", "127.31.9", 1);
-    private static final KafkaLayout SOURCE_LAYOUT = KafkaLayout.newCluster(CLUSTER.value(), "kafka_old", "127.31.1", BROKER_COUNT)
+    private static final KafkaLayout SOURCE_LAYOUT = KafkaLayout.newCluster(
+                    CLUSTER.value(), "kafka_old", "127.31.1", BROKER_COUNT)
             .inTwoZones()
             .withJmx()
             .onZooKeeper(zooKeeperConnectString("/clicks"));
-    private static final KafkaLayout TARGET_LAYOUT =
-            KafkaLayout.newCluster(CLUSTER.value(), "kafka_new", "127.31.2", BROKER_COUNT).onZooKeeper(zooKeeperConnectString("/clicks"));
+    private static final KafkaLayout TARGET_LAYOUT = KafkaLayout.newCluster(
+                    CLUSTER.value(), "kafka_new", "127.31.2", BROKER_COUNT)
+            .onZooKeeper(zooKeeperConnectString("/clicks"));
     private static final KafkaLayout VIEWS_LAYOUT = KafkaLayout.newCluster("views", "views", "127.31.8", 1)
             .withSettings(Map.of(
                     "default.replication.factor", "1",

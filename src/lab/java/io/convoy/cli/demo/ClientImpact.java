@@ -25,7 +25,9 @@ record ClientImpact(String software, long lostWrites, List<WitnessReport.Phase> 
     /** Returns one line with the 99th percentile latency before the migration and in its slowest phase. */
     String describeLatency() {
         return "99 of 100 requests took at most "
-                + findSlowestPhase(phasesBeforeMigration()).map(ClientImpact::formatP99).orElse("?")
+                + findSlowestPhase(phasesBeforeMigration())
+                        .map(ClientImpact::formatP99)
+                        .orElse("?")
                 + " before the move"
                 + findSlowestPhase(phasesDuringMigration())
                         .map(phase -> ", and at most " + formatP99(phase) + " in its slowest phase, " + phase.name())
@@ -39,7 +41,8 @@ record ClientImpact(String software, long lostWrites, List<WitnessReport.Phase> 
                     + " acknowledged writes are lost, duplicated or out of order. A slow machine does not cause"
                     + " this: it is a fault of Convoy or of " + software + ". Check the phase in which it happened");
         }
-        long failedRequests = phases.stream().mapToLong(WitnessReport.Phase::errors).sum();
+        long failedRequests =
+                phases.stream().mapToLong(WitnessReport.Phase::errors).sum();
         if (failedRequests == 0) {
             return Optional.empty();
         }

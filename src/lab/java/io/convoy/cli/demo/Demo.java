@@ -63,7 +63,8 @@ public final class Demo {
                 .toList();
         clusterStarts.forEach(CompletableFuture::join);
         try (DemoServer server = serverStart.join()) {
-            narrator.printLine("Follow everything in the console: " + server.url() + " (log: " + directory.serverLog() + ")");
+            narrator.printLine(
+                    "Follow everything in the console: " + server.url() + " (log: " + directory.serverLog() + ")");
             return migrateClusters(server, clusters);
         }
     }
@@ -81,13 +82,16 @@ public final class Demo {
                 new ClicksDemoCluster(lab),
                 new K8ssandraDemoCluster(lab, directory),
                 new BankDemoCluster(lab, directory));
-        return allClusters.stream().filter(cluster -> options.includesCluster(cluster.name())).toList();
+        return allClusters.stream()
+                .filter(cluster -> options.includesCluster(cluster.name()))
+                .toList();
     }
 
     private void printIntroduction(List<DemoCluster> clusters) {
         narrator.printLine("Convoy moves these clusters " + (options.concurrent() ? "at the same time" : "in turn")
                 + ", while clients use them" + (options.rollback() ? ", then rolls everything back" : "") + ":");
-        clusters.forEach(cluster -> narrator.printLine("  %-9s %s".formatted(cluster.name(), cluster.describeMigration())));
+        clusters.forEach(
+                cluster -> narrator.printLine("  %-9s %s".formatted(cluster.name(), cluster.describeMigration())));
         narrator.printLine("Expect about " + DurationText.format(EXPECTED_DURATION)
                 + " on two quiet cores, two or three times that on busy ones. Ctrl-C ends everything.");
     }
@@ -98,7 +102,8 @@ public final class Demo {
         return DemoServer.start(directory, DemoDirectory.findFreePort(), secrets);
     }
 
-    private int migrateClusters(DemoServer server, List<DemoCluster> clusters) throws IOException, InterruptedException {
+    private int migrateClusters(DemoServer server, List<DemoCluster> clusters)
+            throws IOException, InterruptedException {
         ConvoyClient client = server.client();
         String inventory = Files.readString(options.inventory());
         for (DemoCluster cluster : clusters) {
@@ -122,7 +127,8 @@ public final class Demo {
             Duration elapsed = Duration.ofNanos(System.nanoTime() - clientsStarted);
             Sleeper.sleep(elapsed.compareTo(BASELINE_PERIOD) < 0 ? BASELINE_PERIOD.minus(elapsed) : Duration.ZERO);
             int concurrency = options.concurrent() ? clusters.size() : 1;
-            DemoProgram program = new DemoProgram(client, List.copyOf(approvedPlans.keySet()), simulatedClusters.names(), concurrency);
+            DemoProgram program = new DemoProgram(
+                    client, List.copyOf(approvedPlans.keySet()), simulatedClusters.names(), concurrency);
             program.start();
             DemoMonitor monitor = new DemoMonitor(narrator, new DemoHold(client, narrator), program);
             Map<String, RunDetail> runs = monitor.followRuns(workloads.createRunDrivers(client, options.rollback()));
@@ -153,11 +159,13 @@ public final class Demo {
         narrator.beginActivity("Reading back every acknowledged write");
         DemoVerifier verifier = new DemoVerifier(client, options, directory);
         List<String> faults = new ArrayList<>();
-        verifier.verify(workloads.collectReports(runs, options.rollback()), plans, narrator::printLine).forEach(faults::add);
+        verifier.verify(workloads.collectReports(runs, options.rollback()), plans, narrator::printLine)
+                .forEach(faults::add);
         if (!faults.isEmpty()) {
             return reportFailure(faults);
         }
-        narrator.printLine("Nothing was lost and nothing failed, in " + formatElapsedTime() + ". Every number is in " + directory.reportFile());
+        narrator.printLine("Nothing was lost and nothing failed, in " + formatElapsedTime() + ". Every number is in "
+                + directory.reportFile());
         narrator.printLine(
                 options.rollback()
                         ? "Next: ./convoy demo, which completes the move"

@@ -32,9 +32,11 @@ record DemoBrokers(KafkaLayout source, KafkaLayout target) {
     List<String> verifyIndependently(boolean rolledBack) {
         KafkaLayout activeLayout = rolledBack ? source : target;
         int idOffset = rolledBack ? 0 : source.addresses().size();
-        List<Integer> brokerIds = IntStream.rangeClosed(1, activeLayout.addresses().size())
+        List<Integer> brokerIds = IntStream.rangeClosed(
+                        1, activeLayout.addresses().size())
                 .mapToObj(number -> idOffset + number)
                 .toList();
-        return KafkaTools.of(activeLayout.brokers().version(), activeLayout.bootstrapServers()).findMigrationLeftovers(brokerIds);
+        return KafkaTools.of(activeLayout.brokers().version(), activeLayout.bootstrapServers())
+                .findMigrationLeftovers(brokerIds);
     }
 }

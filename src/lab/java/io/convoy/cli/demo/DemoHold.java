@@ -77,6 +77,8 @@ final class DemoHold {
         for (StepView step : run.steps()) {
             completedSteps += step.status().equals("DONE") ? 1 : 0;
         }
-        return completedSteps >= MIN_COMPLETED_STEPS && completedSteps < run.steps().size() && !RunView.isStopped(run);
+        return completedSteps >= MIN_COMPLETED_STEPS
+                && completedSteps < run.steps().size()
+                && !RunView.isStopped(run);
     }
 }

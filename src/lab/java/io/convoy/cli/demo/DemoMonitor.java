@@ -37,16 +37,19 @@ final class DemoMonitor {
         do {
             Sleeper.sleep(POLL_INTERVAL);
             boolean otherRunsActive = runsByCluster.values().stream().anyMatch(run -> !RunView.isStopped(run));
-            drivers.forEach((cluster, run) -> run.poll(otherRunsActive).ifPresent(polledRun -> runsByCluster.put(cluster, polledRun)));
+            drivers.forEach((cluster, run) ->
+                    run.poll(otherRunsActive).ifPresent(polledRun -> runsByCluster.put(cluster, polledRun)));
             List<RunDetail> runs = List.copyOf(runsByCluster.values());
             board.show(runs);
             status = runs.isEmpty() ? INITIAL_STATUS : RunView.describeCurrentSteps(runs);
             hold.holdOnceIfDue(runs, board);
             if (program.raiseLimitAtCutover(runs)) {
                 board.finish();
-                narrator.printLine("The data is copied, so the program's limit is raised to two gold clusters at a time.");
+                narrator.printLine(
+                        "The data is copied, so the program's limit is raised to two gold clusters at a time.");
             }
-        } while (describeStuckRuns(runsByCluster).isEmpty() && !(runsByCluster.size() == drivers.size() && areAllStopped(runsByCluster)));
+        } while (describeStuckRuns(runsByCluster).isEmpty()
+                && !(runsByCluster.size() == drivers.size() && areAllStopped(runsByCluster)));
         board.finish();
         return runsByCluster;
     }

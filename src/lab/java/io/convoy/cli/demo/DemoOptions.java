@@ -15,7 +15,12 @@ import java.util.Set;
  * @param clusters the names of the inventory's clusters to start and migrate
  */
 public record DemoOptions(
-        boolean rollback, boolean concurrent, boolean keepRunning, ByteSize dataSize, Path inventory, Set<String> clusters) {
+        boolean rollback,
+        boolean concurrent,
+        boolean keepRunning,
+        ByteSize dataSize,
+        Path inventory,
+        Set<String> clusters) {
 
     public DemoOptions {
         clusters = Set.copyOf(clusters);

@@ -33,7 +33,8 @@ final class DemoPlanner {
                         + finding.path("message").asText());
             }
         }
-        var files = PlanFiles.writeLatestPlan(client, cluster, plan.path("fleet").asText(), directory.plansDirectory());
+        var files =
+                PlanFiles.writeLatestPlan(client, cluster, plan.path("fleet").asText(), directory.plansDirectory());
         String digest = latestRevision.path("digest").asText();
         client.put(
                 "/clusters/" + cluster + "/plans/latest/approval",

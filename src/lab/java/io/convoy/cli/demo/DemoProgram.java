@@ -21,7 +21,11 @@ final class DemoProgram {
      *
      * @param concurrency how many of the real clusters may be migrated at the same time
      */
-    DemoProgram(ConvoyClient client, Collection<String> realClusters, Collection<String> simulatedClusters, int concurrency) {
+    DemoProgram(
+            ConvoyClient client,
+            Collection<String> realClusters,
+            Collection<String> simulatedClusters,
+            int concurrency) {
         this.client = client;
         this.realClusters = realClusters;
         this.simulatedClusters = simulatedClusters;
@@ -39,7 +43,9 @@ final class DemoProgram {
      * @return whether this call raised the limit
      */
     boolean raiseLimitAtCutover(Collection<RunDetail> runs) {
-        if (concurrency > 1 || runs.size() == realClusters.size() || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
+        if (concurrency > 1
+                || runs.size() == realClusters.size()
+                || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
             return false;
         }
         concurrency = 2;

@@ -3,8 +3,8 @@ package io.convoy.cli.demo;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.api.runs.StepView;
 import io.convoy.base.DurationText;
-import io.convoy.cli.output.TextTable;
 import io.convoy.cli.output.Terminal;
+import io.convoy.cli.output.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,17 +18,22 @@ import java.util.Map;
  * @param expectedState the state in which its run must have ended
  * @param independentProblems the problems found by checks that are independent of Convoy
  */
-record DemoReport(RunDetail run, DemoWorkload.WorkloadResult workloadResult, String expectedState, List<String> independentProblems) {
+record DemoReport(
+        RunDetail run,
+        DemoWorkload.WorkloadResult workloadResult,
+        String expectedState,
+        List<String> independentProblems) {
 
     DemoReport {
         independentProblems = List.copyOf(independentProblems);
     }
 
     String headline() {
-        double seconds =
-                secondsByPhase().values().stream().mapToDouble(Double::doubleValue).sum();
-        return clusterName() + ": " + run.summary().state() + ", its " + run.steps().size() + " steps took "
-                + DurationText.format(Duration.ofSeconds(Math.round(seconds)));
+        double seconds = secondsByPhase().values().stream()
+                .mapToDouble(Double::doubleValue)
+                .sum();
+        return clusterName() + ": " + run.summary().state() + ", its "
+                + run.steps().size() + " steps took " + DurationText.format(Duration.ofSeconds(Math.round(seconds)));
     }
 
     List<String> faults() {

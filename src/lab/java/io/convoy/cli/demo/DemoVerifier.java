@@ -28,7 +28,8 @@ final class DemoVerifier {
     }
 
     /** Prints the evidence, writes all measurements to the report file, and returns the faults found. */
-    List<String> verify(List<DemoReport> reports, Map<String, JsonNode> plans, Consumer<String> printer) throws IOException {
+    List<String> verify(List<DemoReport> reports, Map<String, JsonNode> plans, Consumer<String> printer)
+            throws IOException {
         List<String> faults = new ArrayList<>();
         StringBuilder details = new StringBuilder();
         printer.accept("");

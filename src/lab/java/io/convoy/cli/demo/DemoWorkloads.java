@@ -24,7 +24,8 @@ final class DemoWorkloads implements AutoCloseable {
 
     Map<String, DemoRunDriver> createRunDrivers(ConvoyClient client, boolean rollBack) {
         Map<String, DemoRunDriver> drivers = new LinkedHashMap<>();
-        workloadsByCluster.forEach((cluster, workload) -> drivers.put(cluster.name(), new DemoRunDriver(client, cluster.name(), workload, rollBack)));
+        workloadsByCluster.forEach((cluster, workload) ->
+                drivers.put(cluster.name(), new DemoRunDriver(client, cluster.name(), workload, rollBack)));
         return drivers;
     }
 
@@ -36,7 +37,8 @@ final class DemoWorkloads implements AutoCloseable {
     List<DemoReport> collectReports(Map<String, RunDetail> runs, boolean rolledBack) {
         // The independent checks run in parallel, because each starts tools in separate processes and takes seconds.
         Map<DemoCluster, CompletableFuture<List<String>>> problemsByCluster = new HashMap<>();
-        workloadsByCluster.keySet()
+        workloadsByCluster
+                .keySet()
                 .forEach(cluster -> problemsByCluster.put(
                         cluster, CompletableFuture.supplyAsync(() -> cluster.verifyIndependently(rolledBack))));
         return workloadsByCluster.entrySet().stream()
@@ -44,7 +46,8 @@ final class DemoWorkloads implements AutoCloseable {
                         Objects.requireNonNull(runs.get(entry.getKey().name())),
                         entry.getValue().verifyAndReport(rolledBack),
                         rolledBack ? "ROLLED_BACK" : "SUCCEEDED",
-                        Objects.requireNonNull(problemsByCluster.get(entry.getKey())).join()))
+                        Objects.requireNonNull(problemsByCluster.get(entry.getKey()))
+                                .join()))
                 .toList();
     }
 

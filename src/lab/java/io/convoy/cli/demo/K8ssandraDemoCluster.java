@@ -5,10 +5,10 @@ import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.lab.cassandraclients.CassandraWitness;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.nodes.Lab;
@@ -99,7 +99,8 @@ public final class K8ssandraDemoCluster implements DemoCluster {
                 new DataLoadSpec(List.of(new KeyspaceLayout.NetworkTopology("shop", replicationFactors)), dataSize),
                 progress -> {});
         CassandraWitness.createSchema(operatorClientConfig(), replicationFactors);
-        TableDropper.createSchema(operatorClientConfig(), new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, replicationFactors));
+        TableDropper.createSchema(
+                operatorClientConfig(), new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, replicationFactors));
     }
 
     CqlClientConfig operatorClientConfig() {
@@ -108,7 +109,11 @@ public final class K8ssandraDemoCluster implements DemoCluster {
 
     @Override
     public DemoWorkload startWorkload(ConvoyClient client) {
-        return CassandraDemoWorkload.start(client, CLUSTER, applicationClientConfig(SOURCE_DATACENTER), () -> applicationClientConfig(TARGET_DATACENTER));
+        return CassandraDemoWorkload.start(
+                client,
+                CLUSTER,
+                applicationClientConfig(SOURCE_DATACENTER),
+                () -> applicationClientConfig(TARGET_DATACENTER));
     }
 
     private CqlClientConfig applicationClientConfig(String datacenter) {

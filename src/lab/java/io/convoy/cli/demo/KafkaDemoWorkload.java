@@ -66,8 +66,8 @@ final class KafkaDemoWorkload implements DemoWorkload {
                                 + " records that the cluster acknowledged are there, once and in order,"
                                 + " and were delivered once",
                         impact.describeLatency(),
-                        transactionReport.committed() + " transactions were committed completely, " + transactionReport.aborted()
-                                + " were aborted and never visible"),
+                        transactionReport.committed() + " transactions were committed completely, "
+                                + transactionReport.aborted() + " were aborted and never visible"),
                 report.describe() + transactionReport.describe(),
                 impact.diagnoseFault().or(() -> findClientErrors(report, transactionReport)));
     }
@@ -75,7 +75,8 @@ final class KafkaDemoWorkload implements DemoWorkload {
     private static Optional<String> findClientErrors(KafkaWitnessReport report, TransactionReport transactionReport) {
         return report.flawless() && transactionReport.isFlawless()
                 ? Optional.empty()
-                : Optional.of("Kafka's clients saw errors: " + report.errors().messages() + " " + transactionReport.errors());
+                : Optional.of(
+                        "Kafka's clients saw errors: " + report.errors().messages() + " " + transactionReport.errors());
     }
 
     @Override

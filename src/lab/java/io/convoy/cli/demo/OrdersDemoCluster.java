@@ -5,10 +5,10 @@ import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.lab.cassandraclients.CassandraWitness;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
-import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabCluster;
@@ -59,7 +59,9 @@ public final class OrdersDemoCluster implements DemoCluster {
                 dataSize);
         DataLoader.load(operatorClientConfig(), loadSpec, progress -> {});
         CassandraWitness.createSchema(operatorClientConfig(), Map.of(SOURCE_DATACENTER, NODE_COUNT));
-        TableDropper.createSchema(operatorClientConfig(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, SOURCE_DATACENTER, NODE_COUNT));
+        TableDropper.createSchema(
+                operatorClientConfig(),
+                KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, SOURCE_DATACENTER, NODE_COUNT));
     }
 
     @Override
@@ -83,7 +85,8 @@ public final class OrdersDemoCluster implements DemoCluster {
     }
 
     static CassandraDemoWorkload startClients(ConvoyClient client) {
-        return CassandraDemoWorkload.start(client, CLUSTER, sourceClientConfig(), OrdersDemoCluster::targetClientConfig);
+        return CassandraDemoWorkload.start(
+                client, CLUSTER, sourceClientConfig(), OrdersDemoCluster::targetClientConfig);
     }
 
     static String randomPassword() {
@@ -126,7 +129,9 @@ public final class OrdersDemoCluster implements DemoCluster {
     }
 
     static List<NodeOrder> nodeOrders() {
-        return IntStream.rangeClosed(1, NODE_COUNT).mapToObj(OrdersDemoCluster::createNodeOrder).toList();
+        return IntStream.rangeClosed(1, NODE_COUNT)
+                .mapToObj(OrdersDemoCluster::createNodeOrder)
+                .toList();
     }
 
     private static NodeOrder createNodeOrder(int number) {

@@ -3,8 +3,8 @@ package io.convoy.cli.demo;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.Lab;
 import java.util.List;
@@ -25,10 +25,12 @@ public final class PaymentsDemoCluster implements DemoCluster {
             "transaction.state.log.num.partitions", "2",
             "transaction.state.log.replication.factor", "2",
             "transaction.state.log.min.isr", "1");
-    private static final KafkaLayout SOURCE_LAYOUT = KafkaLayout.newCluster(CLUSTER.value(), "pay_old", "127.32.1", BROKER_COUNT)
+    private static final KafkaLayout SOURCE_LAYOUT = KafkaLayout.newCluster(
+                    CLUSTER.value(), "pay_old", "127.32.1", BROKER_COUNT)
             .withSettings(TWO_REPLICA_SETTINGS)
             .withJmx();
-    private static final KafkaLayout TARGET_LAYOUT = KafkaLayout.newCluster(CLUSTER.value(), "pay_new", "127.32.2", BROKER_COUNT);
+    private static final KafkaLayout TARGET_LAYOUT =
+            KafkaLayout.newCluster(CLUSTER.value(), "pay_new", "127.32.2", BROKER_COUNT);
     private static final DemoBrokers DEMO_BROKERS = new DemoBrokers(SOURCE_LAYOUT, TARGET_LAYOUT);
 
     private final Lab lab;
@@ -45,7 +47,9 @@ public final class PaymentsDemoCluster implements DemoCluster {
     @Override
     public void loadData(ByteSize dataSize) {
         String servers = SOURCE_LAYOUT.bootstrapServers();
-        TopicLoader.load(servers, new TopicLoadSpec("history", 1, 4, new ByteSize(dataSize.bytes() / BROKER_COUNT / BROKER_COUNT)));
+        TopicLoader.load(
+                servers,
+                new TopicLoadSpec("history", 1, 4, new ByteSize(dataSize.bytes() / BROKER_COUNT / BROKER_COUNT)));
         DEMO_BROKERS.createWitnessTopics(WITNESS_PARTITIONS);
     }
 

@@ -46,10 +46,13 @@ public final class BankClient {
     private void runIteration(CqlSession session) {
         int number = nextNumber.getAndIncrement();
         try {
-            if (session.execute(BankTables.localQuorumStatement(CLAIM, number, "first")).wasApplied()) {
+            if (session.execute(BankTables.localQuorumStatement(CLAIM, number, "first"))
+                    .wasApplied()) {
                 claims.add(number);
             }
-            claims.pickRandom().ifPresent(claimedNumber -> session.execute(BankTables.localQuorumStatement(CLAIM, (int) claimedNumber, "second")));
+            claims.pickRandom()
+                    .ifPresent(claimedNumber ->
+                            session.execute(BankTables.localQuorumStatement(CLAIM, (int) claimedNumber, "second")));
             session.execute(BankTables.localQuorumStatement(
                     "UPDATE bank.accounts SET branch = ? WHERE id = ?",
                     number % BankTables.BRANCHES,

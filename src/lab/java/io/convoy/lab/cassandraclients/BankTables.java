@@ -46,7 +46,8 @@ public final class BankTables {
                 session.execute(localQuorumStatement("INSERT INTO stale.receipts (id) VALUES (?)", id));
             }
             for (int id = 0; id < 2 * ACCOUNTS; id++) {
-                session.execute(localQuorumStatement("INSERT INTO bank.accounts (id, branch) VALUES (?, ?)", id, id % BRANCHES));
+                session.execute(localQuorumStatement(
+                        "INSERT INTO bank.accounts (id, branch) VALUES (?, ?)", id, id % BRANCHES));
             }
             session.execute("ALTER KEYSPACE stale WITH replication = "
                     + KeyspaceLayout.inDatacenter("stale", datacenter, 3).replicationClause());
@@ -68,7 +69,8 @@ public final class BankTables {
             Set<String> accounts = readAccounts(session, "accounts");
             Set<String> indexedAccounts = new HashSet<>();
             IntStream.range(0, BRANCHES)
-                    .forEach(branch -> indexedAccounts.addAll(readAccounts(session, "accounts WHERE branch = " + branch)));
+                    .forEach(branch ->
+                            indexedAccounts.addAll(readAccounts(session, "accounts WHERE branch = " + branch)));
             int receipts = session.execute(localQuorumStatement("SELECT id FROM stale.receipts"))
                     .all()
                     .size();
@@ -80,7 +82,8 @@ public final class BankTables {
                 problems.add("the index of bank.accounts finds other rows than its table has");
             }
             // A materialized view is updated shortly after its base table.
-            if (!LabWaits.waitUntil(VIEW_TIMEOUT, () -> readAccounts(session, "by_branch").equals(accounts))) {
+            if (!LabWaits.waitUntil(
+                    VIEW_TIMEOUT, () -> readAccounts(session, "by_branch").equals(accounts))) {
                 problems.add("the view bank.by_branch has other rows than its table");
             }
             return problems;

@@ -125,7 +125,8 @@ public final class CassandraWitness implements AutoCloseable {
         inFlight.acquireUninterruptibly();
         PhaseLatencies phase = phases.current();
         long startNanos = System.nanoTime();
-        client.withPrepared(request).whenComplete((result, failure) -> recordResult(phase, System.nanoTime() - startNanos, failure));
+        client.withPrepared(request)
+                .whenComplete((result, failure) -> recordResult(phase, System.nanoTime() - startNanos, failure));
     }
 
     private void recordResult(PhaseLatencies phase, long nanos, @Nullable Throwable failure) {
@@ -181,11 +182,15 @@ public final class CassandraWitness implements AutoCloseable {
             stop();
         }
         BitSet acknowledged = rows.toBitSet();
-        RowVerification verification = RowVerification.verifyRows(acknowledged, bucket -> client.withPrepared(reader -> reader.readPresentRows(bucket)));
-        Map<String, Long> missingByNode = client.withPrepared(reader -> reader.countMissingByNode(acknowledged, nodeAddresses));
+        RowVerification verification = RowVerification.verifyRows(
+                acknowledged, bucket -> client.withPrepared(reader -> reader.readPresentRows(bucket)));
+        Map<String, Long> missingByNode =
+                client.withPrepared(reader -> reader.countMissingByNode(acknowledged, nodeAddresses));
         List<WitnessReport.Phase> phaseReports = phases.reports();
-        double slowestMillis =
-                phaseReports.stream().mapToDouble(WitnessReport.Phase::maxMillis).max().orElse(0);
+        double slowestMillis = phaseReports.stream()
+                .mapToDouble(WitnessReport.Phase::maxMillis)
+                .max()
+                .orElse(0);
         return new WitnessReport(
                 rows.count(),
                 verification.lost(),

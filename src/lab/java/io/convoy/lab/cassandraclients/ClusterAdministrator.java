@@ -27,7 +27,8 @@ public final class ClusterAdministrator implements AutoCloseable {
      */
     public Map<String, Map<String, Integer>> readReplication() {
         return session.execute("SELECT keyspace_name, replication FROM system_schema.keyspaces").all().stream()
-                .collect(Collectors.toMap(row -> row.getString("keyspace_name"), ClusterAdministrator::parseReplicationFactors));
+                .collect(Collectors.toMap(
+                        row -> row.getString("keyspace_name"), ClusterAdministrator::parseReplicationFactors));
     }
 
     private static Map<String, Integer> parseReplicationFactors(Row row) {

@@ -71,8 +71,9 @@ public record CqlClientConfig(
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SIZE, 1)
                 .build();
         return CqlSession.builder()
-                .addContactPoints(
-                        contactPoints.stream().map(CqlClientConfig::toSocketAddress).toList())
+                .addContactPoints(contactPoints.stream()
+                        .map(CqlClientConfig::toSocketAddress)
+                        .toList())
                 .withLocalDatacenter(localDatacenter)
                 .withAuthCredentials(user, password)
                 .withSslContext(key.map(LabTlsKey::sslContext).orElse(null))

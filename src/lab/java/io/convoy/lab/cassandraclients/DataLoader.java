@@ -60,7 +60,8 @@ public final class DataLoader {
         throwIfFailed();
     }
 
-    private void insertRow(CqlSession session, PreparedStatement insert, KeyspaceLayout keyspace, long id, int attempt) {
+    private void insertRow(
+            CqlSession session, PreparedStatement insert, KeyspaceLayout keyspace, long id, int attempt) {
         session.executeAsync(insert.bind(id, generatePayload(id))
                         .setConsistencyLevel(ConsistencyLevel.LOCAL_QUORUM)
                         .setIdempotent(true))
@@ -90,7 +91,8 @@ public final class DataLoader {
     private void throwIfFailed() {
         Throwable firstFailure = failure.get();
         if (firstFailure != null) {
-            throw new LabException("Loading stopped after " + rows.get() + " rows: " + firstFailure.getMessage(), firstFailure);
+            throw new LabException(
+                    "Loading stopped after " + rows.get() + " rows: " + firstFailure.getMessage(), firstFailure);
         }
     }
 

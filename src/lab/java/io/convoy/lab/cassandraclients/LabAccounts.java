@@ -47,7 +47,8 @@ public final class LabAccounts {
     /** Creates both roles using the operator's connection settings, and waits until both can log in to every node. */
     public static void createRoles(CqlClientConfig operator) {
         CqlClientConfig application = operator.withLogin(APPLICATION, PASSWORD);
-        createInitialRoles(operator, List.of(createRoleStatement(operator, true), createRoleStatement(application, false)));
+        createInitialRoles(
+                operator, List.of(createRoleStatement(operator, true), createRoleStatement(application, false)));
         awaitLoginOnEveryNode(operator);
         awaitLoginOnEveryNode(application);
     }
@@ -95,7 +96,8 @@ public final class LabAccounts {
                 roleStatements);
     }
 
-    private static void createInitialRoles(CqlClientConfig clientConfig, Map<String, Integer> replicas, List<String> roleStatements) {
+    private static void createInitialRoles(
+            CqlClientConfig clientConfig, Map<String, Integer> replicas, List<String> roleStatements) {
         try (CqlSession session = awaitFirstLogin(clientConfig.withLogin(DEFAULT_SUPERUSER, DEFAULT_SUPERUSER))) {
             session.execute("ALTER KEYSPACE system_auth WITH replication = "
                     + new KeyspaceLayout.NetworkTopology("system_auth", replicas).replicationClause());
@@ -134,7 +136,8 @@ public final class LabAccounts {
 
     private static void awaitCondition(String description, BooleanSupplier condition) {
         if (!LabWaits.waitUntil(READY_TIMEOUT, condition)) {
-            throw new LabException("Could not confirm " + description + " within " + READY_TIMEOUT.toMinutes() + " min");
+            throw new LabException(
+                    "Could not confirm " + description + " within " + READY_TIMEOUT.toMinutes() + " min");
         }
     }
 

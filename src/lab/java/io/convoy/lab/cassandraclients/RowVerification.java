@@ -29,7 +29,8 @@ record RowVerification(long lost, long unreadable) {
                 continue;
             }
             int expectedCount = missing.cardinality();
-            reachable = reachable && clearPresentRows(missing, firstRow / WitnessStatements.ROWS_PER_BUCKET, readBucket);
+            reachable =
+                    reachable && clearPresentRows(missing, firstRow / WitnessStatements.ROWS_PER_BUCKET, readBucket);
             if (reachable) {
                 lost += missing.cardinality();
             } else {

@@ -83,7 +83,8 @@ final class WitnessStatements {
      * is a replica and ranks itself first.
      */
     private BitSet readPresentRowsOn(Node node, int bucket) {
-        return readPresentRows(bucketStatement(bucket, ConsistencyLevel.LOCAL_ONE).setNode(node));
+        return readPresentRows(
+                bucketStatement(bucket, ConsistencyLevel.LOCAL_ONE).setNode(node));
     }
 
     private BoundStatement bucketStatement(int bucket, ConsistencyLevel consistency) {
@@ -106,7 +107,8 @@ final class WitnessStatements {
             String address = addressOf(node);
             if (addresses.contains(address)) {
                 RowVerification verification = new CassandraJmxOperations(address)
-                        .withStaticReplicaOrder(() -> RowVerification.verifyRows(acknowledged, bucket -> readPresentRowsOn(node, bucket)));
+                        .withStaticReplicaOrder(() ->
+                                RowVerification.verifyRows(acknowledged, bucket -> readPresentRowsOn(node, bucket)));
                 missing.put(address, verification.lost() + verification.unreadable());
             }
         }

@@ -51,15 +51,18 @@ public final class LoopbackAddresses {
     }
 
     private int chooseClusterOctet(String cluster, Collection<String> seeds) {
-        Optional<Integer> existingOctet = Stream.concat(nodesInCluster(cluster).map(NodeDescription::address), seeds.stream())
+        Optional<Integer> existingOctet = Stream.concat(
+                        nodesInCluster(cluster).map(NodeDescription::address), seeds.stream())
                 .map(address -> parseOctet(address, 1))
                 .findFirst();
         if (existingOctet.isPresent()) {
             return existingOctet.get();
         }
-        Set<Integer> taken = knownNodes.stream().map(node -> parseOctet(node.address(), 1)).collect(Collectors.toSet());
+        Set<Integer> taken =
+                knownNodes.stream().map(node -> parseOctet(node.address(), 1)).collect(Collectors.toSet());
         int start = Math.floorMod(cluster.hashCode(), MAX_CLUSTERS);
-        return findFirstFree(start, start + MAX_CLUSTERS - 1, k -> !taken.contains(FIRST_CLUSTER_OCTET + k % MAX_CLUSTERS))
+        return findFirstFree(
+                        start, start + MAX_CLUSTERS - 1, k -> !taken.contains(FIRST_CLUSTER_OCTET + k % MAX_CLUSTERS))
                 .map(k -> FIRST_CLUSTER_OCTET + k % MAX_CLUSTERS)
                 .orElseThrow(() -> new LabException("No block of addresses is free for " + cluster));
     }

@@ -31,12 +31,18 @@ public final class ServerLaunchStore {
     }
 
     public void recordReady() {
-        findLast().filter(launch -> !launch.ready()).map(ServerLaunch::markReady).ifPresent(this::write);
+        findLast()
+                .filter(launch -> !launch.ready())
+                .map(ServerLaunch::markReady)
+                .ifPresent(this::write);
     }
 
     /** Records that a stop was requested, so that a dead process no longer counts as a failure. */
     public void recordStopRequested() {
-        findLast().filter(launch -> !launch.stopAsked()).map(ServerLaunch::markStopRequested).ifPresent(this::write);
+        findLast()
+                .filter(launch -> !launch.stopAsked())
+                .map(ServerLaunch::markStopRequested)
+                .ifPresent(this::write);
     }
 
     /** Adds the process to a launch whose launcher died before it could store the pid. */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabNode;
@@ -35,7 +35,11 @@ final class CassandraDatacenterReconciler {
     private final PodReconciler pods;
     private final ManagementApiServers managementApis;
 
-    CassandraDatacenterReconciler(LabKubernetesCluster cluster, Lab lab, RingAdminSessions ringSessions, ManagementApiServers managementApis) {
+    CassandraDatacenterReconciler(
+            LabKubernetesCluster cluster,
+            Lab lab,
+            RingAdminSessions ringSessions,
+            ManagementApiServers managementApis) {
         this.cluster = cluster;
         this.lab = lab;
         this.provisioner = lab.provisioner();
@@ -47,9 +51,11 @@ final class CassandraDatacenterReconciler {
     /** Moves the datacenter one step towards the state that its resource specifies. */
     void reconcile(KubernetesObject resource) {
         CassandraDatacenterSpec spec = new CassandraDatacenterSpec(cluster.context(), resource);
-        Finalizers.add(cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
+        Finalizers.add(
+                cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
         Map<CassandraPod, String> addresses = new LinkedHashMap<>();
-        spec.listPods(chooseSeeds(spec)).forEach(pod -> addresses.put(pod, spec.isStopped() ? stopPod(pod) : startPod(spec, pod)));
+        spec.listPods(chooseSeeds(spec))
+                .forEach(pod -> addresses.put(pod, spec.isStopped() ? stopPod(pod) : startPod(spec, pod)));
         pods.publishPods(spec, addresses);
         boolean isUp = !spec.isStopped() && !addresses.containsValue("");
         ObjectNode status = ResourceStatus.mutableCopyOf(resource);
@@ -117,7 +123,10 @@ final class CassandraDatacenterReconciler {
                 .map(KubernetesObject::new)
                 .orElseThrow(() -> new LabException("There is no secret " + secretName));
         CqlClientConfig superuser = new CqlClientConfig(
-                List.copyOf(addresses.values()), spec.datacenterName(), decodeSecretValue(secret, "username"), decodeSecretValue(secret, "password"));
+                List.copyOf(addresses.values()),
+                spec.datacenterName(),
+                decodeSecretValue(secret, "username"),
+                decodeSecretValue(secret, "password"));
         if (!status.has(SUPERUSER_UPSERTED_FIELD)
                 && !resource.annotation(K8ssandraNames.SKIP_USER_CREATION).equals(Optional.of("true"))) {
             if (spec.additionalSeeds().isEmpty()) {

@@ -82,7 +82,11 @@ record CassandraDatacenterSpec(String context, KubernetesObject resource) {
         for (int index = 0; index < size(); index++) {
             String rack = racks.get(index % racks.size());
             String name = "%s-%s-%s-sts-%d"
-                    .formatted(ringName(), K8ssandraNames.toKubernetesName(resource.name()), K8ssandraNames.toKubernetesName(rack), index / racks.size());
+                    .formatted(
+                            ringName(),
+                            K8ssandraNames.toKubernetesName(resource.name()),
+                            K8ssandraNames.toKubernetesName(rack),
+                            index / racks.size());
             pods.add(new CassandraPod(name, rack, buildNodeOrder(name, rack, seeds)));
         }
         return pods;

@@ -2,8 +2,8 @@ package io.convoy.lab.k8ssandra;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.management.ManagementClient;
 import java.util.Map;
@@ -94,7 +94,11 @@ final class CassandraTaskReconciler {
         String command = job.path("command").asText();
         podStatus.put("startTime", StatusConditions.currentTimestamp());
         if (command.equals("rebuild")) {
-            podStatus.put("jobId", client.startRebuild(job.at("/args/source_datacenter").asText()))
+            podStatus
+                    .put(
+                            "jobId",
+                            client.startRebuild(
+                                    job.at("/args/source_datacenter").asText()))
                     .put("status", "RUNNING");
         } else {
             podStatus.put("status", "ERROR").put("error", "This lab's operator cannot " + command);

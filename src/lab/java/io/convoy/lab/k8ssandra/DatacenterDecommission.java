@@ -3,8 +3,8 @@ package io.convoy.lab.k8ssandra;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.Collection;
 import java.util.Map;
@@ -32,11 +32,13 @@ final class DatacenterDecommission {
      * @param datacenterStatuses the datacenter section of the cluster's status, which this method updates
      * @return false if no datacenter is left to decommission
      */
-    boolean advanceDecommission(KubernetesObject cluster, Collection<KubernetesObject> removedDatacenters, ObjectNode datacenterStatuses) {
+    boolean advanceDecommission(
+            KubernetesObject cluster, Collection<KubernetesObject> removedDatacenters, ObjectNode datacenterStatuses) {
         for (KubernetesObject datacenter : removedDatacenters) {
             if (datacenter.isBeingDeleted()) {
                 datacenterStatuses.withObject("/" + datacenter.name()).put(PROGRESS_FIELD, "Decommissioning");
-                Finalizers.remove(api, LabResourceKind.CASSANDRA_DATACENTER, datacenter, K8ssandraNames.CLUSTER_FINALIZER);
+                Finalizers.remove(
+                        api, LabResourceKind.CASSANDRA_DATACENTER, datacenter, K8ssandraNames.CLUSTER_FINALIZER);
             } else {
                 datacenterStatuses.withObject("/" + datacenter.name()).put(PROGRESS_FIELD, "UpdatingReplication");
                 requireNoUserReplicas(cluster, datacenter);
@@ -49,8 +51,8 @@ final class DatacenterDecommission {
 
     private void requireNoUserReplicas(KubernetesObject cluster, KubernetesObject datacenter) {
         String name = datacenter.status().path("datacenterName").asText(datacenter.name());
-        Map<String, Map<String, Integer>> replication =
-                ringSessions.queryAsSuperuser(K8ssandraClusterReconciler.ringNameOf(cluster), administrator -> administrator.readReplication());
+        Map<String, Map<String, Integer>> replication = ringSessions.queryAsSuperuser(
+                K8ssandraClusterReconciler.ringNameOf(cluster), administrator -> administrator.readReplication());
         replication.forEach((keyspace, factors) -> {
             if (SystemReplication.isUserKeyspace(keyspace) && factors.containsKey(name)) {
                 throw new LabException("cannot decommission DC " + datacenter.name() + ": keyspace " + keyspace

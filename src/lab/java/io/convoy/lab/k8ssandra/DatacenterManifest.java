@@ -50,7 +50,9 @@ final class DatacenterManifest {
 
     private JsonNode resolveField(String field) {
         JsonNode datacenterValue = template.path(field);
-        return datacenterValue.isMissingNode() ? cluster.spec().path("cassandra").path(field) : datacenterValue;
+        return datacenterValue.isMissingNode()
+                ? cluster.spec().path("cassandra").path(field)
+                : datacenterValue;
     }
 
     static String clusterNameOf(KubernetesObject cluster) {

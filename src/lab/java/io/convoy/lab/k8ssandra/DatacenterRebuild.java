@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.cassandraclients.ClusterAdministrator;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,8 @@ final class DatacenterRebuild {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("metadata").putObject("annotations").put(K8ssandraNames.REBUILD_DATACENTER, datacenter);
         cluster.json()
-                .setAll(api.mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath(cluster.namespace(), cluster.name()), change));
+                .setAll(api.mergePatch(
+                        LabResourceKind.K8SSANDRA_CLUSTER.objectPath(cluster.namespace(), cluster.name()), change));
     }
 
     /**
@@ -86,7 +87,8 @@ final class DatacenterRebuild {
         try {
             return JSON.readTree(replication);
         } catch (JsonProcessingException e) {
-            throw new LabException(K8ssandraNames.DATACENTER_REPLICATION + " is not valid JSON: " + e.getOriginalMessage(), e);
+            throw new LabException(
+                    K8ssandraNames.DATACENTER_REPLICATION + " is not valid JSON: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -100,8 +102,8 @@ final class DatacenterRebuild {
         TreeSet<String> unlistedKeyspaces = new TreeSet<>(userKeyspaces.keySet());
         factors.fieldNames().forEachRemaining(unlistedKeyspaces::remove);
         if (!unlistedKeyspaces.isEmpty()) {
-            throw new LabException("the " + K8ssandraNames.DATACENTER_REPLICATION + " annotation must include the keyspaces "
-                    + unlistedKeyspaces + " for datacenter " + datacenter);
+            throw new LabException("the " + K8ssandraNames.DATACENTER_REPLICATION
+                    + " annotation must include the keyspaces " + unlistedKeyspaces + " for datacenter " + datacenter);
         }
         userKeyspaces.forEach((keyspace, currentFactors) -> {
             int replicas = factors.path(keyspace).asInt();
@@ -117,7 +119,8 @@ final class DatacenterRebuild {
      * Returns the configured source datacenter if it is ready, or else the first other ready datacenter. An external
      * datacenter is never chosen.
      */
-    private static String chooseSource(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> readySizes) {
+    private static String chooseSource(
+            KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> readySizes) {
         String configuredSource = cluster.spec()
                 .at("/cassandra/rebuild/sourceDc")
                 .asText(cluster.annotation(K8ssandraNames.REBUILD_SOURCE).orElse(""));

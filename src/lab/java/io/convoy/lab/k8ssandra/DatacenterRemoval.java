@@ -1,7 +1,7 @@
 package io.convoy.lab.k8ssandra;
 
-import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.management.ManagementClient;
 import io.convoy.lab.nodes.Lab;
@@ -48,7 +48,8 @@ final class DatacenterRemoval {
         boolean keepVolumes = resource.annotation(K8ssandraNames.DELETE_VOLUMES).equals(Optional.of("false"));
         if (allPods.stream().filter(pod -> !shutDownPod(pod, keepVolumes)).count() == 0) {
             pods.deletePods(spec, keepVolumes);
-            Finalizers.remove(cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
+            Finalizers.remove(
+                    cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
         }
     }
 
@@ -67,7 +68,8 @@ final class DatacenterRemoval {
     private boolean decommissionNodes(CassandraDatacenterSpec spec, List<CassandraPod> allPods) {
         for (int index = allPods.size() - 1; index >= 0; index--) {
             Optional<LabNode> node = lab.directory()
-                    .findNode(spec.ringName().value(), allPods.get(index).order().node());
+                    .findNode(
+                            spec.ringName().value(), allPods.get(index).order().node());
             if (node.filter(LabNode::isRunning).isPresent() && !decommissionNode(node.get())) {
                 return false;
             }

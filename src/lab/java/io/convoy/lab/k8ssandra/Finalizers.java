@@ -3,8 +3,8 @@ package io.convoy.lab.k8ssandra;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 
 /** Adds and removes finalizers, with which an operator delays the deletion of an object until it has cleaned up. */
@@ -32,7 +32,8 @@ final class Finalizers {
         }
     }
 
-    private static void patchFinalizers(LabKubernetesClient api, LabResourceKind kind, KubernetesObject object, ArrayNode finalizers) {
+    private static void patchFinalizers(
+            LabKubernetesClient api, LabResourceKind kind, KubernetesObject object, ArrayNode finalizers) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("metadata")
                 .put(

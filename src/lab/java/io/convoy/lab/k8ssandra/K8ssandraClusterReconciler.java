@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,7 +62,8 @@ final class K8ssandraClusterReconciler {
         List<KubernetesObject> remainingDatacenters = listDatacenters(cluster);
         for (KubernetesObject datacenter : remainingDatacenters) {
             if (datacenter.isBeingDeleted()) {
-                Finalizers.remove(api, LabResourceKind.CASSANDRA_DATACENTER, datacenter, K8ssandraNames.CLUSTER_FINALIZER);
+                Finalizers.remove(
+                        api, LabResourceKind.CASSANDRA_DATACENTER, datacenter, K8ssandraNames.CLUSTER_FINALIZER);
             } else {
                 api.delete(LabResourceKind.CASSANDRA_DATACENTER.objectPath(datacenter.namespace(), datacenter.name()));
             }
@@ -74,12 +75,13 @@ final class K8ssandraClusterReconciler {
 
     private List<KubernetesObject> listDatacenters(KubernetesObject cluster) {
         return api
-                .list(LabResourceKind.CASSANDRA_DATACENTER.collectionPath() + "?labelSelector=" + K8ssandraNames.CLUSTER_LABEL + "%3D"
-                        + cluster.name())
+                .list(LabResourceKind.CASSANDRA_DATACENTER.collectionPath() + "?labelSelector="
+                        + K8ssandraNames.CLUSTER_LABEL + "%3D" + cluster.name())
                 .stream()
                 .map(KubernetesObject::new)
-                .filter(datacenter ->
-                        datacenter.label(K8ssandraNames.CLUSTER_NAMESPACE_LABEL).equals(Optional.of(cluster.namespace())))
+                .filter(datacenter -> datacenter
+                        .label(K8ssandraNames.CLUSTER_NAMESPACE_LABEL)
+                        .equals(Optional.of(cluster.namespace())))
                 .toList();
     }
 
@@ -89,7 +91,8 @@ final class K8ssandraClusterReconciler {
      */
     private void ensureSuperuserSecret(KubernetesObject cluster) {
         String name = DatacenterManifest.superuserSecretNameOf(cluster);
-        if (api.get(LabResourceKind.SECRET.objectPath(cluster.namespace(), name)).isPresent()) {
+        if (api.get(LabResourceKind.SECRET.objectPath(cluster.namespace(), name))
+                .isPresent()) {
             return;
         }
         if (cluster.spec().at("/cassandra").has("superuserSecretRef")) {
@@ -109,7 +112,8 @@ final class K8ssandraClusterReconciler {
         Map<String, KubernetesObject> existingDatacenters = new TreeMap<>();
         listDatacenters(cluster).forEach(datacenter -> existingDatacenters.put(datacenter.name(), datacenter));
         ObjectNode datacenterStatuses = status.withObject("/datacenters");
-        if (decommission.advanceDecommission(cluster, findRemovedDatacenters(cluster, existingDatacenters), datacenterStatuses)) {
+        if (decommission.advanceDecommission(
+                cluster, findRemovedDatacenters(cluster, existingDatacenters), datacenterStatuses)) {
             return;
         }
         datacenterStatuses.retain(existingDatacenters.keySet());
@@ -121,8 +125,11 @@ final class K8ssandraClusterReconciler {
             if (!datacenterStatuses.has(manifest.name()) && !datacenterStatuses.isEmpty()) {
                 rebuild.markForRebuild(cluster, manifest);
             }
-            KubernetesObject datacenter =
-                    applyDatacenter(manifest, isFirst, chooseSeeds(cluster, existingDatacenters, manifest), existingDatacenters.get(manifest.name()));
+            KubernetesObject datacenter = applyDatacenter(
+                    manifest,
+                    isFirst,
+                    chooseSeeds(cluster, existingDatacenters, manifest),
+                    existingDatacenters.get(manifest.name()));
             isFirst = false;
             ObjectNode entry = datacenterStatuses.putObject(manifest.name());
             if (datacenter.status().isObject()) {
@@ -136,7 +143,8 @@ final class K8ssandraClusterReconciler {
                     new StatusConditions(cluster.status())
                             .set("CassandraInitialized", true)
                             .toJson());
-            readySizes.put(manifest.cassandraName(), datacenter.spec().path("size").asInt());
+            readySizes.put(
+                    manifest.cassandraName(), datacenter.spec().path("size").asInt());
             initialisedSizes.putAll(readySizes);
             updateSystemReplication(cluster, initialisedSizes);
             if (cluster.spec().has("reaper")) {
@@ -163,7 +171,8 @@ final class K8ssandraClusterReconciler {
         return sizes;
     }
 
-    private static List<KubernetesObject> findRemovedDatacenters(KubernetesObject cluster, Map<String, KubernetesObject> existingDatacenters) {
+    private static List<KubernetesObject> findRemovedDatacenters(
+            KubernetesObject cluster, Map<String, KubernetesObject> existingDatacenters) {
         Map<String, KubernetesObject> removed = new TreeMap<>(existingDatacenters);
         cluster.spec()
                 .at("/cassandra/datacenters")
@@ -176,7 +185,8 @@ final class K8ssandraClusterReconciler {
             DatacenterManifest manifest, boolean isFirst, List<String> seeds, @Nullable KubernetesObject existing) {
         ObjectNode desired = manifest.buildResource(isFirst, seeds);
         Optional<String> hash = new KubernetesObject(desired).annotation(K8ssandraNames.RESOURCE_HASH);
-        if (existing != null && existing.annotation(K8ssandraNames.RESOURCE_HASH).equals(hash)) {
+        if (existing != null
+                && existing.annotation(K8ssandraNames.RESOURCE_HASH).equals(hash)) {
             return existing;
         }
         return new KubernetesObject(api.apply(
@@ -205,9 +215,11 @@ final class K8ssandraClusterReconciler {
             existing.spec().path("additionalSeeds").forEach(seed -> existingSeeds.add(seed.asText()));
             return existingSeeds;
         }
-        existingDatacenters.values().forEach(other -> other.status().path("nodeStatuses").findValuesAsText("ip").stream()
-                .limit(1)
-                .forEach(seeds::add));
+        existingDatacenters
+                .values()
+                .forEach(other -> other.status().path("nodeStatuses").findValuesAsText("ip").stream()
+                        .limit(1)
+                        .forEach(seeds::add));
         return seeds;
     }
 

@@ -9,12 +9,12 @@ import io.convoy.base.ClusterName;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
-import io.convoy.lab.kubernetes.RbacRoleInstaller;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
-import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.LabResourceKind;
+import io.convoy.lab.kubernetes.RbacRoleInstaller;
 import io.convoy.lab.nodes.Lab;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,7 +120,8 @@ public final class K8ssandraLab implements AutoCloseable {
     private boolean isReady(String path, List<String> datacenters) {
         return oldApi().get(path)
                 .map(KubernetesObject::new)
-                .filter(cluster -> cluster.annotation(K8ssandraNames.REBUILD_DATACENTER).isEmpty())
+                .filter(cluster ->
+                        cluster.annotation(K8ssandraNames.REBUILD_DATACENTER).isEmpty())
                 .filter(cluster -> datacenters.stream().allMatch(datacenter -> cluster.status()
                         .at("/datacenters/" + datacenter + "/cassandra/cassandraOperatorProgress")
                         .asText()
@@ -137,7 +138,8 @@ public final class K8ssandraLab implements AutoCloseable {
 
     /** Returns the node addresses from a datacenter's status, searching both Kubernetes clusters. */
     public List<String> findNodeAddresses(String datacenter) {
-        return apis().flatMap(api -> api.get(LabResourceKind.CASSANDRA_DATACENTER.objectPath(NAMESPACE, datacenter)).stream())
+        return apis().flatMap(
+                        api -> api.get(LabResourceKind.CASSANDRA_DATACENTER.objectPath(NAMESPACE, datacenter)).stream())
                 .flatMap(object -> object.at("/status/nodeStatuses").findValuesAsText("ip").stream())
                 .sorted()
                 .toList();
@@ -158,7 +160,10 @@ public final class K8ssandraLab implements AutoCloseable {
 
     /** Lists the K8ssandraClusters, CassandraDatacenters and volume claims in the lab's namespace. */
     private static List<String> listResources(LabKubernetesClient api) {
-        return Stream.of(LabResourceKind.K8SSANDRA_CLUSTER, LabResourceKind.CASSANDRA_DATACENTER, LabResourceKind.VOLUME_CLAIM)
+        return Stream.of(
+                        LabResourceKind.K8SSANDRA_CLUSTER,
+                        LabResourceKind.CASSANDRA_DATACENTER,
+                        LabResourceKind.VOLUME_CLAIM)
                 .flatMap(kind -> api.list(kind.namespacePath(NAMESPACE)).stream()
                         .map(object -> kind.plural() + " " + new KubernetesObject(object).name()))
                 .toList();

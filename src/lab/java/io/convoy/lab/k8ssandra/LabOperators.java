@@ -1,7 +1,7 @@
 package io.convoy.lab.k8ssandra;
 
-import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.nodes.Lab;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,8 @@ public final class LabOperators implements AutoCloseable {
     private final ManagementApiServers managementApis;
     private final List<OperatorLoop> loops;
 
-    private LabOperators(RingAdminSessions ringSessions, ManagementApiServers managementApis, List<OperatorLoop> loops) {
+    private LabOperators(
+            RingAdminSessions ringSessions, ManagementApiServers managementApis, List<OperatorLoop> loops) {
         this.ringSessions = ringSessions;
         this.managementApis = managementApis;
         this.loops = loops;

@@ -12,7 +12,8 @@ final class ManagementApiServers implements AutoCloseable {
     private final Set<String> podsWithFailingRebuild = ConcurrentHashMap.newKeySet();
 
     void ensureStarted(String pod, String address) {
-        byAddress.computeIfAbsent(address, unused -> ManagementApiServer.start(address, () -> podsWithFailingRebuild.remove(pod)));
+        byAddress.computeIfAbsent(
+                address, unused -> ManagementApiServer.start(address, () -> podsWithFailingRebuild.remove(pod)));
     }
 
     void failNextRebuildOf(String pod) {

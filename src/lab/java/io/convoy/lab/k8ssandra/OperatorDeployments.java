@@ -2,8 +2,8 @@ package io.convoy.lab.k8ssandra;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,8 +29,9 @@ final class OperatorDeployments {
         ObjectNode namespace = JsonNodeFactory.instance.objectNode();
         namespace.putObject("metadata").put("name", SimulatedOperator.NAMESPACE);
         api.createIfAbsent(LabResourceKind.NAMESPACE.collectionPath(), namespace);
-        deploymentNames.forEach((operator, name) ->
-                api.createIfAbsent(LabResourceKind.DEPLOYMENT.namespacePath(SimulatedOperator.NAMESPACE), buildDeployment(operator, name)));
+        deploymentNames.forEach((operator, name) -> api.createIfAbsent(
+                LabResourceKind.DEPLOYMENT.namespacePath(SimulatedOperator.NAMESPACE),
+                buildDeployment(operator, name)));
     }
 
     /** Annotates the Deployment that is named after its release, as Helm does. */
@@ -80,7 +81,8 @@ final class OperatorDeployments {
     }
 
     private static boolean runsOperator(KubernetesObject deployment, SimulatedOperator operator) {
-        return deployment.label(NAME_LABEL).filter(operator.label()::equals).isPresent() && desiredReplicas(deployment) > 0;
+        return deployment.label(NAME_LABEL).filter(operator.label()::equals).isPresent()
+                && desiredReplicas(deployment) > 0;
     }
 
     private static int desiredReplicas(KubernetesObject deployment) {
@@ -101,6 +103,7 @@ final class OperatorDeployments {
                 .put("updatedReplicas", replicas)
                 .put("readyReplicas", replicas)
                 .put("availableReplicas", replicas);
-        api.mergePatch(LabResourceKind.DEPLOYMENT.objectPath(deployment.namespace(), deployment.name()) + "/status", change);
+        api.mergePatch(
+                LabResourceKind.DEPLOYMENT.objectPath(deployment.namespace(), deployment.name()) + "/status", change);
     }
 }

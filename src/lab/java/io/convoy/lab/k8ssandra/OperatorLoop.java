@@ -3,9 +3,9 @@ package io.convoy.lab.k8ssandra;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabKubernetesCluster;
-import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.Lab;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -33,7 +33,11 @@ final class OperatorLoop implements Runnable, AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    private OperatorLoop(LabKubernetesCluster cluster, Lab lab, RingAdminSessions ringSessions, ManagementApiServers managementApis) {
+    private OperatorLoop(
+            LabKubernetesCluster cluster,
+            Lab lab,
+            RingAdminSessions ringSessions,
+            ManagementApiServers managementApis) {
         this.cluster = cluster;
         this.api = cluster.api();
         this.deployments = new OperatorDeployments(api);
@@ -48,7 +52,11 @@ final class OperatorLoop implements Runnable, AutoCloseable {
         thread.setDaemon(true);
     }
 
-    static OperatorLoop start(LabKubernetesCluster cluster, Lab lab, RingAdminSessions ringSessions, ManagementApiServers managementApis) {
+    static OperatorLoop start(
+            LabKubernetesCluster cluster,
+            Lab lab,
+            RingAdminSessions ringSessions,
+            ManagementApiServers managementApis) {
         OperatorLoop loop = new OperatorLoop(cluster, lab, ringSessions, managementApis);
         loop.thread.start();
         return loop;

@@ -21,7 +21,10 @@ final class OperatorWebhook implements AutoCloseable {
     private @Nullable ValidatingWebhookServer webhook;
 
     private OperatorWebhook(
-            LabKubernetesCluster cluster, String name, LabResourceKind kind, Function<JsonNode, Optional<String>> validator) {
+            LabKubernetesCluster cluster,
+            String name,
+            LabResourceKind kind,
+            Function<JsonNode, Optional<String>> validator) {
         this.cluster = cluster;
         this.name = name;
         this.kind = kind;

@@ -2,8 +2,8 @@ package io.convoy.lab.k8ssandra;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.Map;
 import java.util.function.Function;
@@ -35,22 +35,27 @@ final class PodReconciler {
                 createPod(datacenter, pod);
             }
             if (existing == null || !existing.status().path("podIP").asText().equals(address)) {
-                api.mergePatch(resourcePath(datacenter, LabResourceKind.POD, pod.name()) + "/status", buildStatusPatch(address));
+                api.mergePatch(
+                        resourcePath(datacenter, LabResourceKind.POD, pod.name()) + "/status",
+                        buildStatusPatch(address));
             }
         });
     }
 
     private Map<String, KubernetesObject> listPods(CassandraDatacenterSpec datacenter) {
         return api
-                .list(LabResourceKind.POD.namespacePath(datacenter.resource().namespace()) + "?labelSelector=" + K8ssandraNames.POD_DATACENTER
-                        + "%3D" + datacenter.resource().name())
+                .list(LabResourceKind.POD.namespacePath(datacenter.resource().namespace()) + "?labelSelector="
+                        + K8ssandraNames.POD_DATACENTER + "%3D"
+                        + datacenter.resource().name())
                 .stream()
                 .map(KubernetesObject::new)
                 .collect(Collectors.toMap(KubernetesObject::name, Function.identity()));
     }
 
     private void createPod(CassandraDatacenterSpec datacenter, CassandraPod pod) {
-        api.createIfAbsent(LabResourceKind.VOLUME_CLAIM.namespacePath(datacenter.resource().namespace()), buildVolumeClaim(datacenter, pod));
+        api.createIfAbsent(
+                LabResourceKind.VOLUME_CLAIM.namespacePath(datacenter.resource().namespace()),
+                buildVolumeClaim(datacenter, pod));
         ObjectNode object = newLabelledObject(datacenter, pod, pod.name());
         ObjectNode spec = object.putObject("spec").put("nodeName", "lab");
         spec.putArray("containers")
@@ -59,13 +64,18 @@ final class PodReconciler {
                 .put(
                         "image",
                         "k8ssandra/cass-management-api:"
-                                + datacenter.resource().spec().path("serverVersion").asText());
+                                + datacenter
+                                        .resource()
+                                        .spec()
+                                        .path("serverVersion")
+                                        .asText());
         spec.putArray("volumes")
                 .addObject()
                 .put("name", "server-data")
                 .putObject("persistentVolumeClaim")
                 .put("claimName", claimNameOf(pod.name()));
-        api.createIfAbsent(LabResourceKind.POD.namespacePath(datacenter.resource().namespace()), object);
+        api.createIfAbsent(
+                LabResourceKind.POD.namespacePath(datacenter.resource().namespace()), object);
     }
 
     private static ObjectNode buildVolumeClaim(CassandraDatacenterSpec datacenter, CassandraPod pod) {

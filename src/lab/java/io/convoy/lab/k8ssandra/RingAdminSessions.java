@@ -2,8 +2,8 @@ package io.convoy.lab.k8ssandra;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import io.convoy.base.ClusterName;
-import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.ClusterAdministrator;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabNode;

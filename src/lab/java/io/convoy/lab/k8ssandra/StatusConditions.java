@@ -16,7 +16,8 @@ final class StatusConditions {
     private final Map<String, JsonNode> byType = new LinkedHashMap<>();
 
     StatusConditions(JsonNode status) {
-        status.path("conditions").forEach(existing -> byType.put(existing.path("type").asText(), existing));
+        status.path("conditions")
+                .forEach(existing -> byType.put(existing.path("type").asText(), existing));
     }
 
     static String currentTimestamp() {
@@ -39,7 +40,9 @@ final class StatusConditions {
                 .put("message", message)
                 .put(
                         "lastTransitionTime",
-                        changed ? currentTimestamp() : existing.path("lastTransitionTime").asText());
+                        changed
+                                ? currentTimestamp()
+                                : existing.path("lastTransitionTime").asText());
         byType.put(type, condition);
         return this;
     }

@@ -4,9 +4,9 @@ import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerArtifact;
+import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
-import io.convoy.lab.software.ServerJarResolver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,8 @@ public final class KafkaTools {
 
     public static KafkaTools of(String version, String bootstrapServers) {
         return new KafkaTools(
-                new ServerJarResolver(LabHome.standard()).resolveJars(ServerArtifact.forKafkaTools(version)), bootstrapServers);
+                new ServerJarResolver(LabHome.standard()).resolveJars(ServerArtifact.forKafkaTools(version)),
+                bootstrapServers);
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.convoy.lab.kafkaclients;
 
 import io.convoy.lab.servers.LabKafkaClientFactory;
-import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.RecordFaults;
 import java.time.Duration;
 import java.util.BitSet;
@@ -42,7 +42,8 @@ public final class KafkaWitness implements AutoCloseable {
     /** Starts the witness's producer and consumer on background threads. */
     public static KafkaWitness start(String bootstrapServers, int recordsPerSecond) {
         LabKafkaClientFactory clientFactory = new LabKafkaClientFactory(bootstrapServers);
-        KafkaWitness witness = new KafkaWitness(clientFactory, NumberedTopicReader.countPartitions(clientFactory, TOPIC), recordsPerSecond);
+        KafkaWitness witness = new KafkaWitness(
+                clientFactory, NumberedTopicReader.countPartitions(clientFactory, TOPIC), recordsPerSecond);
         witness.consumer.start();
         witness.producer.start();
         return witness;

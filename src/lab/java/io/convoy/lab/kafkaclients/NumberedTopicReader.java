@@ -3,8 +3,8 @@ package io.convoy.lab.kafkaclients;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.servers.LabKafkaClientFactory;
-import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.NumberedRecord;
+import io.convoy.lab.witness.ReceivedRecords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,8 @@ final class NumberedTopicReader {
 
     private static List<TopicPartition> awaitPartitions(Consumer<byte[], byte[]> consumer, String topic) {
         // Brokers learn of a new topic shortly after the controller does.
-        if (!LabWaits.waitUntil(METADATA_TIMEOUT, () -> !consumer.partitionsFor(topic).isEmpty())) {
+        if (!LabWaits.waitUntil(
+                METADATA_TIMEOUT, () -> !consumer.partitionsFor(topic).isEmpty())) {
             throw new LabException("There is no topic " + topic);
         }
         return consumer.partitionsFor(topic).stream()
@@ -59,7 +60,8 @@ final class NumberedTopicReader {
         return records;
     }
 
-    private static void readUntilOffsets(Map<TopicPartition, Long> endOffsets, Consumer<byte[], byte[]> consumer, ReceivedRecords records) {
+    private static void readUntilOffsets(
+            Map<TopicPartition, Long> endOffsets, Consumer<byte[], byte[]> consumer, ReceivedRecords records) {
         long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         while (!endOffsets.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue())) {
             if (System.nanoTime() > deadline) {

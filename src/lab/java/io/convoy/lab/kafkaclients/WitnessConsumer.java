@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.servers.LabKafkaClientFactory;
-import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
 import io.convoy.lab.witness.NumberedRecord;
 import io.convoy.lab.witness.PhaseLatencies;
+import io.convoy.lab.witness.ReceivedRecords;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
@@ -38,7 +38,9 @@ final class WitnessConsumer {
     private volatile boolean stopped;
 
     /** The cluster to consume from, with a latch that opens once partitions have been assigned. */
-    private record ConsumerTarget(@JsonProperty("route") LabKafkaClientFactory clientFactory,@JsonProperty("begun")  CountDownLatch assigned) {
+    private record ConsumerTarget(
+            @JsonProperty("route") LabKafkaClientFactory clientFactory,
+            @JsonProperty("begun") CountDownLatch assigned) {
 
         ConsumerTarget(LabKafkaClientFactory clientFactory) {
             this(clientFactory, new CountDownLatch(1));
@@ -132,7 +134,8 @@ final class WitnessConsumer {
         currentTarget = newTarget;
         try {
             if (!newTarget.assigned().await(ASSIGNMENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new LabException("The witness's consumer got no partitions through " + clientFactory.bootstrapServers());
+                throw new LabException(
+                        "The witness's consumer got no partitions through " + clientFactory.bootstrapServers());
             }
         } catch (InterruptedException e) {
             throw LabWaits.restoreInterruptAndWrap(e);

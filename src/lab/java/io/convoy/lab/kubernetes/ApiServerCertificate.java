@@ -34,7 +34,8 @@ record ApiServerCertificate(Path certificate) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            store.setKeyEntry("server", readPrivateKey(), NO_PASSWORD, readCertificates().toArray(Certificate[]::new));
+            store.setKeyEntry(
+                    "server", readPrivateKey(), NO_PASSWORD, readCertificates().toArray(Certificate[]::new));
             KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keyManagers.init(store, NO_PASSWORD);
             SSLContext context = SSLContext.getInstance("TLS");

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.LoopbackAddresses;
-import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.files.LoopbackAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -49,10 +49,12 @@ public final class KubernetesLab implements AutoCloseable {
         Path home = directory.toAbsolutePath().normalize();
         ApiServerBinaries binaries = ApiServerBinaries.find();
         LabFiles.deleteTree(home);
-        String address = LoopbackAddresses.findFreeAddress(List.of(ETCD_PORT, ETCD_PEER_PORT, OLD_CLUSTER_PORT, NEW_CLUSTER_PORT));
+        String address = LoopbackAddresses.findFreeAddress(
+                List.of(ETCD_PORT, ETCD_PEER_PORT, OLD_CLUSTER_PORT, NEW_CLUSTER_PORT));
         KubernetesLab lab = new KubernetesLab(home, binaries, address);
         try {
-            lab.etcd.awaitReady("etcd", START_TIMEOUT, () -> LoopbackAddresses.isListening(new Endpoint(address, ETCD_PORT)));
+            lab.etcd.awaitReady(
+                    "etcd", START_TIMEOUT, () -> LoopbackAddresses.isListening(new Endpoint(address, ETCD_PORT)));
             List<ObjectNode> definitions = K8ssandraCrds.loadDefinitions();
             lab.clusters().parallel().forEach(cluster -> {
                 cluster.start();

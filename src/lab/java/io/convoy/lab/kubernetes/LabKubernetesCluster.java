@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LabWaits;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -118,8 +118,10 @@ public final class LabKubernetesCluster {
      *
      * @param validator returns the reason for rejecting an admission request, or empty to allow it
      */
-    public ValidatingWebhookServer openWebhook(String name, LabResourceKind kind, Function<JsonNode, Optional<String>> validator) {
-        ValidatingWebhookServer webhook = ValidatingWebhookServer.open(endpoint.host(), new ApiServerCertificate(certificate()).serverContext(), validator);
+    public ValidatingWebhookServer openWebhook(
+            String name, LabResourceKind kind, Function<JsonNode, Optional<String>> validator) {
+        ValidatingWebhookServer webhook = ValidatingWebhookServer.open(
+                endpoint.host(), new ApiServerCertificate(certificate()).serverContext(), validator);
         ObjectNode registration = JsonNodeFactory.instance.objectNode();
         registration
                 .put("apiVersion", "admissionregistration.k8s.io/v1")

@@ -81,8 +81,8 @@ final class ServiceAccountKey {
                                         name,
                                         "uid",
                                         account.at("/metadata/uid").asText()))));
-        String signingInput = encodeBase64Url("{\"alg\":\"RS256\",\"typ\":\"JWT\"}".getBytes(StandardCharsets.UTF_8)) + "."
-                + encodeBase64Url(claims.getBytes(StandardCharsets.UTF_8));
+        String signingInput = encodeBase64Url("{\"alg\":\"RS256\",\"typ\":\"JWT\"}".getBytes(StandardCharsets.UTF_8))
+                + "." + encodeBase64Url(claims.getBytes(StandardCharsets.UTF_8));
         return signingInput + "." + encodeBase64Url(sign(signingInput));
     }
 

@@ -34,7 +34,8 @@ public final class ValidatingWebhookServer implements AutoCloseable {
     }
 
     /** Starts the server. An admission request is rejected if the validator returns a reason. */
-    static ValidatingWebhookServer open(String address, SSLContext sslContext, Function<JsonNode, Optional<String>> validator) {
+    static ValidatingWebhookServer open(
+            String address, SSLContext sslContext, Function<JsonNode, Optional<String>> validator) {
         try {
             HttpsServer server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
             ExecutorService threads = Executors.newCachedThreadPool();

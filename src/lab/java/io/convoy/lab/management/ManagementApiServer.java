@@ -56,9 +56,12 @@ public final class ManagementApiServer implements AutoCloseable {
             server.setExecutor(api.threads);
             api.addRoute("GET", "/api/v0/probes/readiness", query -> api.checkReadiness());
             api.addRoute("GET", "/api/v0/metadata/versions/release", query -> api.readReleaseVersion());
-            api.addRoute("GET", "/api/v0/ops/executor/job", query -> api.getJobStatus(query.getOrDefault("job_id", "")));
             api.addRoute(
-                    "POST", "/api/v1/ops/node/rebuild", query -> api.startRebuild(Optional.ofNullable(query.get("src_dc"))));
+                    "GET", "/api/v0/ops/executor/job", query -> api.getJobStatus(query.getOrDefault("job_id", "")));
+            api.addRoute(
+                    "POST",
+                    "/api/v1/ops/node/rebuild",
+                    query -> api.startRebuild(Optional.ofNullable(query.get("src_dc"))));
             api.addRoute("POST", "/api/v1/ops/node/decommission", query -> api.startDecommission());
             server.start();
             return api;
@@ -71,7 +74,11 @@ public final class ManagementApiServer implements AutoCloseable {
         server.createContext(path, exchange -> {
             try (exchange) {
                 boolean methodMatches = exchange.getRequestMethod().equals(method);
-                sendReply(exchange, methodMatches ? handler.apply(parseQuery(exchange)) : new HttpReply(405, TEXT, method + " only"));
+                sendReply(
+                        exchange,
+                        methodMatches
+                                ? handler.apply(parseQuery(exchange))
+                                : new HttpReply(405, TEXT, method + " only"));
             }
         });
     }

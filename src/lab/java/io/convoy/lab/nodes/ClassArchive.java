@@ -1,13 +1,13 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.Digest;
-import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.LoopbackAddresses;
-import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabWaits;
-import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LoopbackAddresses;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.servers.ServerProbe;
 import io.convoy.lab.software.LabHome;
@@ -105,12 +105,15 @@ final class ClassArchive {
                         settings));
     }
 
-    private void runNodeOnce(ServerSoftware software, NodeDescription node, LabNodeDirectory directory, Path temporaryArchive) {
+    private void runNodeOnce(
+            ServerSoftware software, NodeDescription node, LabNodeDirectory directory, Path temporaryArchive) {
         LOG.infof(
                 "Archiving the classes of %s for faster starts", software.jars().artifact());
         ServerProcess process = new ServerProcess(directory);
         directory.create();
-        process.start(kind.prepareCommand(node, directory, software, ServerSoftware.createArchiveOptions(temporaryArchive)), 1);
+        process.start(
+                kind.prepareCommand(node, directory, software, ServerSoftware.createArchiveOptions(temporaryArchive)),
+                1);
         ServerProbe probe = kind.createProbe(node);
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!probe.isReady()) {

@@ -31,14 +31,23 @@ public record DatacenterLayout(
     }
 
     /** Returns the layout of a new cluster's first datacenter, with the lab's default Cassandra version. */
-    public static DatacenterLayout firstDatacenter(String cluster, String datacenter, String addressPrefix, int nodeCount) {
+    public static DatacenterLayout firstDatacenter(
+            String cluster, String datacenter, String addressPrefix, int nodeCount) {
         return new DatacenterLayout(
-                new ClusterName(cluster), datacenter, addressPrefix, nodeCount, LabCluster.DEFAULT_VERSION, List.of(), Map.of());
+                new ClusterName(cluster),
+                datacenter,
+                addressPrefix,
+                nodeCount,
+                LabCluster.DEFAULT_VERSION,
+                List.of(),
+                Map.of());
     }
 
     /** Returns the layout of another datacenter of this cluster, which uses this datacenter's nodes as seeds. */
-    public DatacenterLayout additionalDatacenter(String otherDatacenter, String otherAddressPrefix, int otherNodeCount) {
-        return new DatacenterLayout(cluster, otherDatacenter, otherAddressPrefix, otherNodeCount, version, addresses(), settings);
+    public DatacenterLayout additionalDatacenter(
+            String otherDatacenter, String otherAddressPrefix, int otherNodeCount) {
+        return new DatacenterLayout(
+                cluster, otherDatacenter, otherAddressPrefix, otherNodeCount, version, addresses(), settings);
     }
 
     public DatacenterLayout withSettings(Map<String, String> newSettings) {
@@ -58,7 +67,8 @@ public record DatacenterLayout(
     }
 
     private NodeOrder buildOrder(int number) {
-        Map<String, String> nodeSettings = TestClusterSettings.of(cluster.value(), seeds.isEmpty() ? addresses() : seeds);
+        Map<String, String> nodeSettings =
+                TestClusterSettings.of(cluster.value(), seeds.isEmpty() ? addresses() : seeds);
         nodeSettings.putAll(settings);
         return new NodeOrder(
                 cluster,

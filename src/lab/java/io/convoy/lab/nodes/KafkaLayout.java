@@ -3,8 +3,8 @@ package io.convoy.lab.nodes;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.servers.DeterministicKafkaIds;
-import io.convoy.lab.servers.KafkaServerKind;
 import io.convoy.lab.servers.KafkaNodeSettings;
+import io.convoy.lab.servers.KafkaServerKind;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.provision.NodeOrder;
@@ -94,8 +94,8 @@ public record KafkaLayout(
      * quorum as observers.
      */
     public KafkaLayout additionalDatacenter(String datacenter, String addressPrefix, int count) {
-        Brokers newBrokers =
-                new Brokers(datacenter, addressPrefix, count, brokers.firstId() + NODE_ID_OFFSET, brokers.version(), count);
+        Brokers newBrokers = new Brokers(
+                datacenter, addressPrefix, count, brokers.firstId() + NODE_ID_OFFSET, brokers.version(), count);
         return new KafkaLayout(cluster, newBrokers, controllerEndpoints(), settings);
     }
 
@@ -124,7 +124,12 @@ public record KafkaLayout(
     /** Returns the same nodes, alternating between two availability zones. */
     public KafkaLayout inTwoZones() {
         Brokers zonedBrokers = new Brokers(
-                brokers.datacenter(), brokers.addressPrefix(), brokers.count(), brokers.firstId(), brokers.version(), 2);
+                brokers.datacenter(),
+                brokers.addressPrefix(),
+                brokers.count(),
+                brokers.firstId(),
+                brokers.version(),
+                2);
         return new KafkaLayout(cluster, zonedBrokers, controllers, settings);
     }
 
@@ -202,7 +207,9 @@ public record KafkaLayout(
         if (!nodeSettings.containsKey(KafkaNodeSettings.ZOOKEEPER)) {
             addQuorumSettings(nodeSettings);
         }
-        new KafkaNodeSettings(nodeSettings).plainListeners(brokers.addressOf(number)).forEach(nodeSettings::putIfAbsent);
+        new KafkaNodeSettings(nodeSettings)
+                .plainListeners(brokers.addressOf(number))
+                .forEach(nodeSettings::putIfAbsent);
         if (brokers.racks() > 0) {
             nodeSettings.putIfAbsent("broker.rack", brokers.rackOf(number));
         }

@@ -1,10 +1,10 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.PathLocks;
+import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.software.LabHome;
 import io.convoy.provision.NodeOrder;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerSoftware;
@@ -64,7 +64,8 @@ public final class LabCluster {
     }
 
     private void awaitClusterFormed(List<NodeDescription> startedNodes) {
-        if (!LabWaits.waitUntil(START_TIMEOUT, () -> kind().findMembershipProblem(startedNodes).isEmpty())) {
+        if (!LabWaits.waitUntil(
+                START_TIMEOUT, () -> kind().findMembershipProblem(startedNodes).isEmpty())) {
             kind().findMembershipProblem(startedNodes).ifPresent(reason -> {
                 throw new LabException(reason);
             });

@@ -1,11 +1,11 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.files.PathLocks;
+import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabNodeDirectory;
-import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.provision.NodeOrder;
 import java.io.IOException;

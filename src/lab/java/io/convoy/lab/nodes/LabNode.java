@@ -1,12 +1,12 @@
 package io.convoy.lab.nodes;
 
-import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.LoopbackAddresses;
-import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabWaits;
-import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LoopbackAddresses;
+import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.servers.ServerProbe;
 import io.convoy.lab.software.ServerSoftware;
@@ -93,8 +93,8 @@ public final class LabNode {
         LoopbackAddresses.requireFree(name(), address(), kind.ports());
         directory.create();
         LabFiles.writeAtomically(directory.descriptionFile(), description);
-        ProcessHandle handle =
-                process.start(kind.prepareCommand(description, directory, software, software.useArchiveOptions()), attempt);
+        ProcessHandle handle = process.start(
+                kind.prepareCommand(description, directory, software, software.useArchiveOptions()), attempt);
         LOG.infof("Started %s on %s as process %s", directory.label(), address(), handle.pid());
     }
 

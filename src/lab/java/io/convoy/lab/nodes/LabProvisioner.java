@@ -1,7 +1,7 @@
 package io.convoy.lab.nodes;
 
-import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
+import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.ServerLaunch;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.software.LabHome;
@@ -30,7 +30,8 @@ public final class LabProvisioner implements Provisioner {
 
     private final LabHome home;
     private final LabDirectory directory;
-    private final ConcurrentMap<ServerRelease, CompletableFuture<ServerSoftware>> softwareByRelease = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ServerRelease, CompletableFuture<ServerSoftware>> softwareByRelease =
+            new ConcurrentHashMap<>();
     private final ConcurrentMap<Path, Long> stopRequestedAtNanos = new ConcurrentHashMap<>();
 
     public LabProvisioner(LabHome home, Path labDirectory) {
@@ -48,8 +49,8 @@ public final class LabProvisioner implements Provisioner {
     public ProvisionState provide(NodeOrder order) {
         return ServerKind.find(order.software())
                 .map(kind -> provideRelease(order, new ServerRelease(kind, order.version())))
-                .orElseGet(() ->
-                        new ProvisionState.Failed("This lab runs " + ServerKind.describeSupportedSoftware() + ", not " + order.software()));
+                .orElseGet(() -> new ProvisionState.Failed(
+                        "This lab runs " + ServerKind.describeSupportedSoftware() + ", not " + order.software()));
     }
 
     private ProvisionState provideRelease(NodeOrder order, ServerRelease release) {
@@ -60,7 +61,8 @@ public final class LabProvisioner implements Provisioner {
         }
         CompletableFuture<ServerSoftware> preparedSoftware = softwareByRelease.computeIfAbsent(
                 release,
-                missingRelease -> CompletableFuture.supplyAsync(() -> missingRelease.prepareSoftware(home), LabProvisioner::runInBackground));
+                missingRelease -> CompletableFuture.supplyAsync(
+                        () -> missingRelease.prepareSoftware(home), LabProvisioner::runInBackground));
         if (!completesQuickly(preparedSoftware)) {
             return new ProvisionState.Underway("Fetching " + release);
         }
@@ -80,7 +82,8 @@ public final class LabProvisioner implements Provisioner {
      * only seconds later.
      */
     private static boolean completesQuickly(CompletableFuture<ServerSoftware> preparedSoftware) {
-        return preparedSoftware.handle((result, failure) -> true)
+        return preparedSoftware
+                .handle((result, failure) -> true)
                 .completeOnTimeout(false, SOFTWARE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
@@ -144,7 +147,8 @@ public final class LabProvisioner implements Provisioner {
         if (node.isRunning()) {
             return stateOfRunning(node, launch.filter(ServerLaunch::stopAsked).isPresent());
         }
-        Optional<Integer> failures = launch.filter(ServerLaunch::failedDuringStartup).map(ServerLaunch::attempt);
+        Optional<Integer> failures =
+                launch.filter(ServerLaunch::failedDuringStartup).map(ServerLaunch::attempt);
         if (failures.isPresent()) {
             return stateAfterStartupFailure(node, failures.get());
         }

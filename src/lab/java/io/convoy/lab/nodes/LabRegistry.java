@@ -1,8 +1,8 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.Digest;
-import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.software.LabHome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +54,8 @@ final class LabRegistry {
     }
 
     private Path entryFileOf(LabDirectory directory) {
-        return home.registryDirectory().resolve(Digest.of(directory.root().toString()).brief());
+        return home.registryDirectory()
+                .resolve(Digest.of(directory.root().toString()).brief());
     }
 
     private List<Path> listEntryFiles() {

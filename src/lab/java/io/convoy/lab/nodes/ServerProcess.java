@@ -1,11 +1,11 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.ServerLaunch;
-import io.convoy.lab.files.ServerLaunchStore;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.RecordedProcess;
+import io.convoy.lab.files.ServerLaunch;
+import io.convoy.lab.files.ServerLaunchStore;
 import io.convoy.lab.servers.ServerCommand;
 import java.io.File;
 import java.io.IOException;
@@ -72,7 +72,9 @@ final class ServerProcess {
         if (running.isPresent()) {
             return running.get();
         }
-        if (lastLaunch().filter(earlierLaunch -> !launchStore.preventLateStart(earlierLaunch)).isPresent()) {
+        if (lastLaunch()
+                .filter(earlierLaunch -> !launchStore.preventLateStart(earlierLaunch))
+                .isPresent()) {
             return start(command, attempt);
         }
         ServerLaunch launch = ServerLaunch.prepare(directory.label(), attempt);
@@ -114,7 +116,8 @@ final class ServerProcess {
     private ProcessHandle awaitPid(ServerLaunch launch, Process shell) {
         long deadline = System.nanoTime() + FORK_TIMEOUT.toNanos();
         while (System.nanoTime() < deadline && !hasFailed(shell)) {
-            Optional<RecordedProcess> process = launchStore.resolveProcess(launch).knownProcess();
+            Optional<RecordedProcess> process =
+                    launchStore.resolveProcess(launch).knownProcess();
             if (process.isPresent()) {
                 launchStore.write(launch.withProcess(process.get()));
                 return process.get().findHandle().orElseThrow(this::earlyExitException);
@@ -129,7 +132,8 @@ final class ServerProcess {
     }
 
     private LabException earlyExitException() {
-        return new LabException("The process of " + directory.label() + " died at once: " + directory.readLastLogLines());
+        return new LabException(
+                "The process of " + directory.label() + " died at once: " + directory.readLastLogLines());
     }
 
     void recordReady() {
@@ -177,7 +181,8 @@ final class ServerProcess {
     }
 
     private void sendSignal(String name) {
-        long pid = findHandle().orElseThrow(() -> new LabException(directory.label() + " is not running"))
+        long pid = findHandle()
+                .orElseThrow(() -> new LabException(directory.label() + " is not running"))
                 .pid();
         try {
             Process kill = new ProcessBuilder("/bin/kill", "-" + name, Long.toString(pid))

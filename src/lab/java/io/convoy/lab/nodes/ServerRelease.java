@@ -3,9 +3,9 @@ package io.convoy.lab.nodes;
 import io.convoy.lab.servers.ServerKind;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.LauncherJar;
+import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
-import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.Optional;
 
@@ -14,10 +14,12 @@ record ServerRelease(ServerKind kind, String version) {
 
     /** Fetches the jars and creates the class archive unless they are cached. The first call can take a minute. */
     ServerSoftware prepareSoftware(LabHome home) {
-        ServerJars jars =
-                new ServerJarResolver(home).resolveJars(kind.artifactOf(version)).prepend(LauncherJar.findOrCreate(home, kind.launcherClass()));
+        ServerJars jars = new ServerJarResolver(home)
+                .resolveJars(kind.artifactOf(version))
+                .prepend(LauncherJar.findOrCreate(home, kind.launcherClass()));
         ServerSoftware withoutArchive = new ServerSoftware(jars, ServerJava.find(), Optional.empty());
-        return new ServerSoftware(jars, withoutArchive.java(), new ClassArchive(home, kind).findOrCreate(withoutArchive));
+        return new ServerSoftware(
+                jars, withoutArchive.java(), new ClassArchive(home, kind).findOrCreate(withoutArchive));
     }
 
     @Override

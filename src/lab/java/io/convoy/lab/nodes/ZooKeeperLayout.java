@@ -18,7 +18,11 @@ import java.util.stream.IntStream;
  * @param extraSettings additional {@code zoo.cfg} settings for every server
  */
 public record ZooKeeperLayout(
-        ClusterName cluster, String datacenter, String addressPrefix, int serverCount, Map<String, String> extraSettings) {
+        ClusterName cluster,
+        String datacenter,
+        String addressPrefix,
+        int serverCount,
+        Map<String, String> extraSettings) {
 
     public ZooKeeperLayout {
         extraSettings = Map.copyOf(extraSettings);
@@ -42,7 +46,9 @@ public record ZooKeeperLayout(
         Map<String, String> settings = new TreeMap<>(extraSettings);
         // The AdminServer would listen on every interface.
         settings.putIfAbsent("admin.enableServer", "false");
-        serverIds().forEach(peerId -> settings.put("server." + peerId, ZooKeeperServerKind.participantSpec(addressOf(peerId))));
+        serverIds()
+                .forEach(peerId ->
+                        settings.put("server." + peerId, ZooKeeperServerKind.participantSpec(addressOf(peerId))));
         settings.put(NodeOrder.NODE_ID_KEY, Integer.toString(serverId));
         return new NodeOrder(
                 cluster,

@@ -1,9 +1,9 @@
 package io.convoy.lab.servers;
 
 import io.convoy.lab.files.ArgumentFile;
-import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerSoftware;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.convoy.lab.servers;
 
-import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
@@ -92,7 +92,9 @@ public record CassandraServerKind() implements ServerKind {
     }
 
     private static Object readSchemaVersion(String address) {
-        return new LabCassandraProbe(address).readStorageServiceAttribute("SchemaVersion").orElse("unknown");
+        return new LabCassandraProbe(address)
+                .readStorageServiceAttribute("SchemaVersion")
+                .orElse("unknown");
     }
 
     // Gossip reports a node as live before its tokens are known. Until they are, its datacenter cannot be given

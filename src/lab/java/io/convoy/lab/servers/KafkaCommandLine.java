@@ -1,11 +1,11 @@
 package io.convoy.lab.servers;
 
 import io.convoy.lab.files.ArgumentFile;
-import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabFiles;
-import io.convoy.lab.software.ServerSoftware;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LowMemoryJvm;
+import io.convoy.lab.software.ServerSoftware;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +23,8 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
      */
     ServerCommand prepare(List<String> archiveOptions) {
         Map<String, String> files = LabKafkaConfig.brokerFiles(node, directory);
-        files.forEach(
-                (name, text) -> LabFiles.writeAtomically(directory.configuration().resolve(name), text));
+        files.forEach((name, text) ->
+                LabFiles.writeAtomically(directory.configuration().resolve(name), text));
         Optional<String> formatArguments = Optional.ofNullable(files.get("storage-format.args"));
         LabFiles.writeAtomically(javaArguments(), formatJvmArguments(archiveOptions));
         List<String> commandLine = new ArrayList<>();
@@ -33,7 +33,8 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         // A broker in ZooKeeper mode formats its own storage, so it is given a marker file that always exists.
         commandLine.add((formatArguments.isPresent() ? formatMarkerFile() : serverProperties()).toString());
         commandLine.add(serverProperties().toString());
-        formatArguments.ifPresent(arguments -> commandLine.addAll(List.of(arguments.strip().split(" ", -1))));
+        formatArguments.ifPresent(
+                arguments -> commandLine.addAll(List.of(arguments.strip().split(" ", -1))));
         return new ServerCommand(List.of(software.java().toString()), commandLine, LowMemoryJvm.ENVIRONMENT);
     }
 

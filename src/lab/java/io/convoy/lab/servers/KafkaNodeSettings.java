@@ -38,7 +38,10 @@ public record KafkaNodeSettings(Map<String, String> values) {
     /** Formats one entry of {@link #INITIAL_CONTROLLERS}. The directory id is derived from the address. */
     public static String initialController(int nodeId, String address) {
         return "%d@%s:%s"
-                .formatted(nodeId, new Endpoint(address, KafkaServerKind.CONTROLLER_PORT), DeterministicKafkaIds.derivedFrom(address));
+                .formatted(
+                        nodeId,
+                        new Endpoint(address, KafkaServerKind.CONTROLLER_PORT),
+                        DeterministicKafkaIds.derivedFrom(address));
     }
 
     /** Returns the settings for plain-text listeners on the default ports, according to this node's roles. */
@@ -71,7 +74,9 @@ public record KafkaNodeSettings(Map<String, String> values) {
         String firstListener = values.getOrDefault(LISTENERS, ":" + values.get("port"))
                 .split(",", -1)[0]
                 .strip();
-        return firstListener.matches(".*:\\d{1,5}") ? Integer.parseInt(firstListener.replaceFirst(".*:", "")) : KafkaServerKind.BROKER_PORT;
+        return firstListener.matches(".*:\\d{1,5}")
+                ? Integer.parseInt(firstListener.replaceFirst(".*:", ""))
+                : KafkaServerKind.BROKER_PORT;
     }
 
     Optional<String> find(String key) {

@@ -1,8 +1,8 @@
 package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
@@ -86,8 +86,10 @@ public record KafkaServerKind() implements ServerKind {
     /** Checks that every broker reports all the given brokers as registered. */
     @Override
     public Optional<String> findMembershipProblem(List<NodeDescription> nodes) {
-        List<LabKafkaProbe> brokers =
-                nodes.stream().map(LabKafkaProbe::of).filter(LabKafkaProbe::isBroker).toList();
+        List<LabKafkaProbe> brokers = nodes.stream()
+                .map(LabKafkaProbe::of)
+                .filter(LabKafkaProbe::isBroker)
+                .toList();
         Set<String> addresses = brokers.stream().map(LabKafkaProbe::address).collect(Collectors.toSet());
         for (LabKafkaProbe broker : brokers) {
             Set<String> visibleBrokers = broker.readBrokerAddresses();

@@ -60,8 +60,10 @@ public final class KafkaStarter {
         registry.bind("jmxrmi", server.toStub());
     }
 
-    private static void formatStorage(String propertiesFile, List<String> extraArguments) throws ReflectiveOperationException {
-        List<String> toolArguments = new ArrayList<>(List.of("format", "--ignore-formatted", "--config", propertiesFile));
+    private static void formatStorage(String propertiesFile, List<String> extraArguments)
+            throws ReflectiveOperationException {
+        List<String> toolArguments =
+                new ArrayList<>(List.of("format", "--ignore-formatted", "--config", propertiesFile));
         toolArguments.addAll(extraArguments);
         Object status = Class.forName("kafka.tools.StorageTool")
                 .getMethod("execute", String[].class, PrintStream.class)

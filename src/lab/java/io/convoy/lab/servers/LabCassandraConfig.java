@@ -45,8 +45,8 @@ final class LabCassandraConfig {
         Map<String, String> settings = new TreeMap<>(LAB_DEFAULTS);
         settings.putAll(node.settings());
         settings.keySet().removeIf(key -> key.startsWith(JAVA_PROPERTY_PREFIX) || key.startsWith(SECRET_PREFIX));
-        settings.replaceAll(
-                (key, value) -> resolveSecrets(node, key, value.replace(NodeOrder.ADDRESS_PLACEHOLDER, node.address())));
+        settings.replaceAll((key, value) ->
+                resolveSecrets(node, key, value.replace(NodeOrder.ADDRESS_PLACEHOLDER, node.address())));
         return NodeFiles.render(node.toOrder(settings));
     }
 

@@ -1,8 +1,8 @@
 package io.convoy.lab.servers;
 
-import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import java.nio.file.Path;
 
 /** The configuration files of one Cassandra node in the lab, which are rewritten before each start. */

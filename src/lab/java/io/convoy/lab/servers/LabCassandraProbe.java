@@ -1,8 +1,8 @@
 package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.LabWaits;
+import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.software.LoopbackDaemon;
 import java.io.IOException;
 import java.rmi.NotBoundException;
@@ -35,7 +35,8 @@ public final class LabCassandraProbe implements ServerProbe {
     static final String STORAGE_SERVICE = "org.apache.cassandra.db:type=StorageService";
 
     // JMX has no timeout, and a suspended node accepts connections without responding, so reads run on other threads.
-    private static final ExecutorService JMX_EXECUTOR = Executors.newCachedThreadPool(LabCassandraProbe::newDaemonThread);
+    private static final ExecutorService JMX_EXECUTOR =
+            Executors.newCachedThreadPool(LabCassandraProbe::newDaemonThread);
 
     private final String address;
 

@@ -1,9 +1,9 @@
 package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabWaits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +30,8 @@ record LabKafkaProbe(String address, int port, boolean isBroker) implements Serv
      */
     @Override
     public boolean isReady() {
-        return describeStartup().isEmpty() && (!isBroker || readBrokerAddresses().contains(address));
+        return describeStartup().isEmpty()
+                && (!isBroker || readBrokerAddresses().contains(address));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.convoy.lab.servers;
 
 import io.convoy.lab.files.ArgumentFile;
-import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabFiles;
-import io.convoy.lab.software.ServerSoftware;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LowMemoryJvm;
+import io.convoy.lab.software.ServerSoftware;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;

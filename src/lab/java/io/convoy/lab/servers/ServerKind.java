@@ -1,8 +1,8 @@
 package io.convoy.lab.servers;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Defines how the lab obtains, starts and checks one kind of server software. */
-public sealed interface ServerKind permits CassandraServerKind, KafkaServerKind, ZooKeeperServerKind, MirrorMakerServerKind {
+public sealed interface ServerKind
+        permits CassandraServerKind, KafkaServerKind, ZooKeeperServerKind, MirrorMakerServerKind {
 
-    List<ServerKind> ALL = List.of(new CassandraServerKind(), new KafkaServerKind(), new ZooKeeperServerKind(), new MirrorMakerServerKind());
+    List<ServerKind> ALL = List.of(
+            new CassandraServerKind(), new KafkaServerKind(), new ZooKeeperServerKind(), new MirrorMakerServerKind());
 
     /** Returns the kind for an order's software name, or empty if the lab does not support it. */
     static Optional<ServerKind> find(String software) {
@@ -22,7 +24,8 @@ public sealed interface ServerKind permits CassandraServerKind, KafkaServerKind,
 
     static ServerKind of(NodeDescription node) {
         return find(node.software())
-                .orElseThrow(() -> new LabException("This lab runs " + describeSupportedSoftware() + ", not " + node.software()));
+                .orElseThrow(() ->
+                        new LabException("This lab runs " + describeSupportedSoftware() + ", not " + node.software()));
     }
 
     /** Returns the supported software names as a comma-separated list, for messages. */
@@ -61,7 +64,8 @@ public sealed interface ServerKind permits CassandraServerKind, KafkaServerKind,
      *
      * @param archiveOptions the JVM options that use a class archive, or that create one at exit
      */
-    ServerCommand prepareCommand(NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions);
+    ServerCommand prepareCommand(
+            NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions);
 
     ServerProbe createProbe(NodeDescription node);
 

@@ -26,7 +26,8 @@ public record LabHome(Path cache) {
 
     /** Returns the user's cache directory: {@code XDG_CACHE_HOME}, or else {@code ~/.cache}. */
     public static Path userCache() {
-        return pathFromEnvironment("XDG_CACHE_HOME").orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
+        return pathFromEnvironment("XDG_CACHE_HOME")
+                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
     }
 
     private static Optional<Path> pathFromEnvironment(String variable) {

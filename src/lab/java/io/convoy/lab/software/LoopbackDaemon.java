@@ -77,7 +77,10 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
 
     @SuppressWarnings("BanJNDI")
     private static void openJmx(
-            int port, @Nullable RMIClientSocketFactory clientSockets, LoopbackDaemon sockets, Map<String, Object> environment)
+            int port,
+            @Nullable RMIClientSocketFactory clientSockets,
+            LoopbackDaemon sockets,
+            Map<String, Object> environment)
             throws Exception {
         Registry registry = LocateRegistry.createRegistry(port, clientSockets, sockets);
         RMIJRMPServerImpl server = new RMIJRMPServerImpl(port, clientSockets, sockets, environment);

@@ -3,9 +3,9 @@ package io.convoy.lab.software;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
-import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.PathLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +47,8 @@ public final class ServerJarResolver {
         ServerJars resolvedJars = resolveWithMaven(artifact);
         LabFiles.writeAtomically(
                 cacheFile,
-                String.join("\n", resolvedJars.jars().stream().map(Path::toString).toList()));
+                String.join(
+                        "\n", resolvedJars.jars().stream().map(Path::toString).toList()));
         return resolvedJars;
     }
 

@@ -45,7 +45,9 @@ public final class ReceivedRecords {
 
     /** Counts the expected records that did not arrive. The argument holds one set of numbers per partition. */
     public synchronized long countMissing(List<BitSet> expected) {
-        return subtract(expected, numbersByPartition).stream().mapToLong(BitSet::cardinality).sum();
+        return subtract(expected, numbersByPartition).stream()
+                .mapToLong(BitSet::cardinality)
+                .sum();
     }
 
     /** Returns the expected records that arrived, as one set of numbers per partition. */

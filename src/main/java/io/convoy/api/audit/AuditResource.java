@@ -1,13 +1,13 @@
 package io.convoy.api.audit;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.audit.AuditCheckpoint;
 import io.convoy.audit.AuditCheckpointWriter;
+import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import jakarta.ws.rs.BeanParam;
@@ -36,7 +36,11 @@ class AuditResource {
     private final AuditCheckpointWriter checkpoints;
     private final AuditHistoryVerifier historyVerifier;
 
-    AuditResource(AuditLog auditLog, AuditConsequenceFinder consequenceFinder, AuditCheckpointWriter checkpoints, AuditHistoryVerifier historyVerifier) {
+    AuditResource(
+            AuditLog auditLog,
+            AuditConsequenceFinder consequenceFinder,
+            AuditCheckpointWriter checkpoints,
+            AuditHistoryVerifier historyVerifier) {
         this.auditLog = auditLog;
         this.consequenceFinder = consequenceFinder;
         this.checkpoints = checkpoints;
@@ -56,7 +60,8 @@ class AuditResource {
         long afterSequence = last == null
                 ? paging.after().map(AuditResource::parseSequence).orElse(0L)
                 : Math.max(0, auditLog.lastSequence() - Paging.of(last, null).limit());
-        return toPage(auditLog.listEntries(afterSequence, paging.limit(), Optional.ofNullable(subject)), paging.limit());
+        return toPage(
+                auditLog.listEntries(afterSequence, paging.limit(), Optional.ofNullable(subject)), paging.limit());
     }
 
     @GET
@@ -83,9 +88,10 @@ class AuditResource {
             summary = "What followed from one entry: from an approval the run and its end, from a wave's start its"
                     + " clusters")
     public Page<AuditEntryBody> listConsequences(@PathParam("sequence") String sequence) {
-        List<AuditEntryBody> entries = consequenceFinder.findConsequences(parseSequence(sequence), MAX_CONSEQUENCES).stream()
-                .map(AuditEntryBody::of)
-                .toList();
+        List<AuditEntryBody> entries =
+                consequenceFinder.findConsequences(parseSequence(sequence), MAX_CONSEQUENCES).stream()
+                        .map(AuditEntryBody::of)
+                        .toList();
         if (entries.isEmpty()) {
             throw Refusal.notFound("The audit log has no entry " + sequence);
         }
@@ -119,10 +125,13 @@ class AuditResource {
     @Path("/verification")
     @Operation(summary = "The same, and check the log against signed checkpoints that you send")
     public AuditVerificationBody verifyAgainst(@Nullable KnownCheckpoints request) {
-        if (request == null || request.checkpoints() == null || request.checkpoints().isEmpty()) {
+        if (request == null
+                || request.checkpoints() == null
+                || request.checkpoints().isEmpty()) {
             throw Refusal.invalidAt("/checkpoints", "Send the lines of a file with checkpoints");
         }
-        return AuditVerificationBody.of(auditLog.verifyChain(parseCheckpoints(request.checkpoints())), historyVerifier.verifyHistory());
+        return AuditVerificationBody.of(
+                auditLog.verifyChain(parseCheckpoints(request.checkpoints())), historyVerifier.verifyHistory());
     }
 
     private static List<AuditCheckpoint> parseCheckpoints(List<String> lines) {

@@ -1,9 +1,9 @@
 package io.convoy.api.audit;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
@@ -54,7 +54,8 @@ class SubscribersResource {
     @Operation(summary = "Send a subscriber what waits for it at once, or all events after an audit entry again")
     public SubscriberReport redeliverEvents(@Nullable Redelivery request) {
         if (request == null || request.receiver() == null) {
-            throw Refusal.invalidAt("/receiver", "Name the subscriber to redeliver to: {\"receiver\": \"env:HOOK_URL\"}");
+            throw Refusal.invalidAt(
+                    "/receiver", "Name the subscriber to redeliver to: {\"receiver\": \"env:HOOK_URL\"}");
         }
         if (request.after() != null && request.after() < 0) {
             throw Refusal.invalidAt("/after", "after is the number of an audit entry, or 0 for all of them");

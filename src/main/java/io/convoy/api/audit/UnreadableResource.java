@@ -1,9 +1,9 @@
 package io.convoy.api.audit;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
-import io.convoy.database.UnreadableRowRegistry;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowRegistry;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;

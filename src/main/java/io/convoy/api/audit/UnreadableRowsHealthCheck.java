@@ -1,7 +1,7 @@
 package io.convoy.api.audit;
 
-import io.convoy.database.UnreadableRowRegistry;
 import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowRegistry;
 import io.convoy.identity.tokens.TokenHolders;
 import jakarta.inject.Singleton;
 import java.util.List;

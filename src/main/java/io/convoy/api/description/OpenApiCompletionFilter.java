@@ -57,8 +57,9 @@ public class OpenApiCompletionFilter implements OASFilter {
                 item.getOperations()
                         .forEach((httpMethod, operation) -> completeOperation(
                                 operation,
-                                Optional.ofNullable(examples.get(
-                                        httpMethod.name().toUpperCase(Locale.ROOT) + " " + path.substring(API_PREFIX.length())))));
+                                Optional.ofNullable(
+                                        examples.get(httpMethod.name().toUpperCase(Locale.ROOT) + " "
+                                                + path.substring(API_PREFIX.length())))));
             }
         });
     }
@@ -89,16 +90,19 @@ public class OpenApiCompletionFilter implements OASFilter {
                         .addMediaType(
                                 "application/problem+json",
                                 OASFactory.createMediaType()
-                                        .schema(OASFactory.createSchema().ref("#/components/schemas/" + PROBLEM_SCHEMA))));
+                                        .schema(OASFactory.createSchema()
+                                                .ref("#/components/schemas/" + PROBLEM_SCHEMA))));
     }
 
     /** Creates the schema of an RFC 9457 problem document. */
     private static Schema createProblemSchema() {
-        Schema problemItem = createObjectSchema().addProperty("line", createSchema(Schema.SchemaType.INTEGER))
+        Schema problemItem = createObjectSchema()
+                .addProperty("line", createSchema(Schema.SchemaType.INTEGER))
                 .addProperty("column", createSchema(Schema.SchemaType.INTEGER))
                 .addProperty("pointer", createSchema(Schema.SchemaType.STRING))
                 .addProperty("message", createSchema(Schema.SchemaType.STRING));
-        return createObjectSchema().description("What went wrong, and what to do about it")
+        return createObjectSchema()
+                .description("What went wrong, and what to do about it")
                 .addProperty("type", createSchema(Schema.SchemaType.STRING))
                 .addProperty("title", createSchema(Schema.SchemaType.STRING))
                 .addProperty("status", createSchema(Schema.SchemaType.INTEGER))

@@ -17,7 +17,8 @@ class AcceptHeaderFilter {
     @ServerRequestFilter
     void checkAcceptHeader(ContainerRequestContext request, ResourceInfo resource) {
         Produces produces = resource.getResourceMethod().getAnnotation(Produces.class);
-        if (produces != null && request.getAcceptableMediaTypes().stream().noneMatch(type -> isProduced(type, produces))) {
+        if (produces != null
+                && request.getAcceptableMediaTypes().stream().noneMatch(type -> isProduced(type, produces))) {
             throw new NotAcceptableException();
         }
     }

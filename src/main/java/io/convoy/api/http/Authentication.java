@@ -2,9 +2,9 @@ package io.convoy.api.http;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.tokens.ActorNames;
 import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenHolders;
@@ -44,7 +44,11 @@ public class Authentication {
     private final CallerIdentity caller;
     private final boolean isTokenRequired;
 
-    Authentication(TokenHolders tokenHolders, UnknownTokenLimiter unknownTokens, ClusterScopeResolver scopeResolver, CallerIdentity caller) {
+    Authentication(
+            TokenHolders tokenHolders,
+            UnknownTokenLimiter unknownTokens,
+            ClusterScopeResolver scopeResolver,
+            CallerIdentity caller) {
         this.tokenHolders = tokenHolders;
         this.unknownTokens = unknownTokens;
         this.scopeResolver = scopeResolver;
@@ -101,11 +105,15 @@ public class Authentication {
 
     /** Returns the response to an unknown token: 401, or 429 after too many unknown tokens from the same address. */
     Response rejectUnknownToken(String path) {
-        return unknownTokens.recordFailedAttempt(caller.address()).map(retryAfter -> tooManyRequests(path, retryAfter)).orElseGet(() -> unauthorized(path));
+        return unknownTokens
+                .recordFailedAttempt(caller.address())
+                .map(retryAfter -> tooManyRequests(path, retryAfter))
+                .orElseGet(() -> unauthorized(path));
     }
 
     private static Response tooManyRequests(String path, Duration retryAfter) {
-        Response problem = ProblemResponses.of(429, "Too many unknown tokens were sent from your address: wait a minute", path);
+        Response problem =
+                ProblemResponses.of(429, "Too many unknown tokens were sent from your address: wait a minute", path);
         return Response.fromResponse(problem)
                 .header(HttpHeaders.RETRY_AFTER, retryAfter.toSeconds())
                 .build();
@@ -116,7 +124,8 @@ public class Authentication {
      * database.
      */
     boolean canReadFleet(@Nullable String authorization) {
-        return tokenHolders.findHolder(parseBearerToken(authorization))
+        return tokenHolders
+                .findHolder(parseBearerToken(authorization))
                 .filter(holder -> holder.grants().allows(Permission.FLEET_READ, FleetLocation.FLEET))
                 .isPresent();
     }
@@ -133,7 +142,8 @@ public class Authentication {
         String token = parseBearerToken(request.getHeader(HttpHeaders.AUTHORIZATION));
         return token.isEmpty()
                 ? !isTokenRequired
-                : tokenHolders.findInFile(token)
+                : tokenHolders
+                        .findInFile(token)
                         .filter(holder -> holder.grants().allows(permission, FleetLocation.FLEET))
                         .isPresent();
     }
@@ -143,13 +153,15 @@ public class Authentication {
     public boolean isAllowedForCluster(HttpServerRequest request, Permission permission, ClusterName cluster) {
         String token = parseBearerToken(request.getHeader(HttpHeaders.AUTHORIZATION));
         return request.getHeader(ORIGIN_HEADER) == null
-                && tokenHolders.findInFile(token)
+                && tokenHolders
+                        .findInFile(token)
                         .or(() -> TokenText.parse(token)
                                 .flatMap(issuedToken -> unknownTokens.findHolder(
                                         issuedToken, request.remoteAddress().hostAddress())))
                         .map(TokenHolder::grants)
                         .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
-                                || scopeResolver.findScopes(cluster)
+                                || scopeResolver
+                                        .findScopes(cluster)
                                         .filter(scopes -> grants.allows(permission, scopes))
                                         .isPresent())
                         .isPresent();
@@ -165,8 +177,10 @@ public class Authentication {
     private @Nullable Response identifyByActorHeader(ContainerRequestContext request, String path) {
         // The authority comes from the URI, because HTTP/2 has no Host header.
         String authority = request.getUriInfo().getRequestUri().getRawAuthority();
-        if (!Loopback.isLoopbackAuthority(authority) || !Loopback.isSameOrigin(request.getHeaderString(ORIGIN_HEADER), authority)) {
-            return ProblemResponses.of(403, "Without a tokens file Convoy answers only requests from this machine", path);
+        if (!Loopback.isLoopbackAuthority(authority)
+                || !Loopback.isSameOrigin(request.getHeaderString(ORIGIN_HEADER), authority)) {
+            return ProblemResponses.of(
+                    403, "Without a tokens file Convoy answers only requests from this machine", path);
         }
         String actorName = request.getHeaderString(ACTOR_HEADER);
         if (actorName != null && !ActorNames.isValid(actorName)) {

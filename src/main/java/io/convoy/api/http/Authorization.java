@@ -1,12 +1,12 @@
 package io.convoy.api.http;
 
 import io.convoy.base.Refusal;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Scope;
-import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.DeniedCallAuditor;
+import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenText;
 import io.convoy.identity.tokens.UnknownTokenLimiter;
 import jakarta.ws.rs.Priorities;
@@ -81,7 +81,8 @@ class Authorization {
         List<Scope> scopes = grants.findScopes(permission);
         boolean isAllowed = acceptsAnyScope
                 ? !scopes.isEmpty()
-                : grants.allows(permission, FleetLocation.FLEET) || grants.allows(permission, scopeResolver.resolveScopes(uri, grants));
+                : grants.allows(permission, FleetLocation.FLEET)
+                        || grants.allows(permission, scopeResolver.resolveScopes(uri, grants));
         if (!isAllowed) {
             throw new MissingPermissionException(
                     permission,

@@ -28,7 +28,8 @@ final class BodyLimit {
      * @param contentLength the {@code Content-Length} header, if present
      * @param transferEncoding the {@code Transfer-Encoding} header, if present
      */
-    static Optional<EarlyRejection> findRejection(String path, @Nullable String contentLength, @Nullable String transferEncoding) {
+    static Optional<EarlyRejection> findRejection(
+            String path, @Nullable String contentLength, @Nullable String transferEncoding) {
         if (UNLIMITED_PATHS.stream().anyMatch(path::startsWith)) {
             return Optional.empty();
         }

@@ -1,8 +1,8 @@
 package io.convoy.api.http;
 
 import io.convoy.base.ClusterName;
-import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.WithholdReason;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.Map;

@@ -26,7 +26,9 @@ public record ClientStatusVersions(Optional<Long> since, Set<Long> etagVersions,
     public static ClientStatusVersions of(@Nullable String since, @Nullable String ifNoneMatch) {
         String header = ifNoneMatch == null ? "" : ifNoneMatch.strip();
         return new ClientStatusVersions(
-                Optional.ofNullable(since).map(ClientStatusVersions::parseSince), parseEtagVersions(header), header.equals(WILDCARD));
+                Optional.ofNullable(since).map(ClientStatusVersions::parseSince),
+                parseEtagVersions(header),
+                header.equals(WILDCARD));
     }
 
     /**

@@ -3,10 +3,10 @@ package io.convoy.api.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.convoy.base.NearestWord;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.database.DatabaseFailure;
-import io.convoy.base.NearestWord;
 import io.convoy.program.form.JsonErrorTranslator;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.WebApplicationException;
@@ -76,8 +76,10 @@ class ProblemMapper {
         return switch (response.getStatus()) {
             case 405 -> "This path does not know " + method + ", but " + endpoints.describeAllowedMethods(path);
             case 406 ->
-                "None of the types in the Accept header is available here. Available: " + endpoints.describeProducedTypes(path, method);
-            case 415 -> "The body's Content-Type is not supported here: send " + endpoints.describeConsumedTypes(path, method);
+                "None of the types in the Accept header is available here. Available: "
+                        + endpoints.describeProducedTypes(path, method);
+            case 415 ->
+                "The body's Content-Type is not supported here: send " + endpoints.describeConsumedTypes(path, method);
             default -> response.getStatusInfo().getReasonPhrase();
         };
     }

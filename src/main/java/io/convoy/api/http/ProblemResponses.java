@@ -20,7 +20,8 @@ final class ProblemResponses {
     static Response of(Refusal refusal, String path) {
         Response.ResponseBuilder response =
                 createBuilder(statusOf(refusal.kind()), refusal.detail(), path, refusal.problems());
-        refusal.retryAfter().ifPresent(delay -> response.header(HttpHeaders.RETRY_AFTER, Math.max(1, delay.toSeconds())));
+        refusal.retryAfter()
+                .ifPresent(delay -> response.header(HttpHeaders.RETRY_AFTER, Math.max(1, delay.toSeconds())));
         return response.build();
     }
 
@@ -38,7 +39,8 @@ final class ProblemResponses {
                 .build();
     }
 
-    private static Response.ResponseBuilder createBuilder(int status, String detail, String path, List<Problem> problems) {
+    private static Response.ResponseBuilder createBuilder(
+            int status, String detail, String path, List<Problem> problems) {
         return createBuilder(status, detail, path, null, problems);
     }
 
@@ -48,7 +50,8 @@ final class ProblemResponses {
         String typeName = title.toLowerCase(Locale.ROOT).replaceAll("[^a-z]+", "-");
         return Response.status(status, title)
                 .type(MEDIA_TYPE)
-                .entity(new ProblemBody("urn:convoy:problem:" + typeName, title, status, detail, path, missingPermission, problems));
+                .entity(new ProblemBody(
+                        "urn:convoy:problem:" + typeName, title, status, detail, path, missingPermission, problems));
     }
 
     private static String titleOf(int status) {

@@ -83,7 +83,9 @@ class RequestGate {
         if (!hasBody
                 && request.method().name().equals("POST")
                 && context.normalizedPath().startsWith("/api/")
-                && endpoints.describeConsumedTypes(context.normalizedPath(), "POST").equals(MediaType.APPLICATION_JSON)) {
+                && endpoints
+                        .describeConsumedTypes(context.normalizedPath(), "POST")
+                        .equals(MediaType.APPLICATION_JSON)) {
             request.headers().set("Content-Type", MediaType.APPLICATION_JSON);
         }
     }
@@ -92,7 +94,8 @@ class RequestGate {
     private void admitLargeBody(RoutingContext context) {
         long now = System.nanoTime() | 1;
         long activeStartNanos = largeBodyStartNanos.get();
-        if ((activeStartNanos == 0 || now - activeStartNanos > LARGE_BODY_TIMEOUT_NANOS) && largeBodyStartNanos.compareAndSet(activeStartNanos, now)) {
+        if ((activeStartNanos == 0 || now - activeStartNanos > LARGE_BODY_TIMEOUT_NANOS)
+                && largeBodyStartNanos.compareAndSet(activeStartNanos, now)) {
             context.addEndHandler(result -> largeBodyStartNanos.compareAndSet(now, 0));
             context.next();
         } else {
@@ -140,7 +143,8 @@ class RequestGate {
                         403, "Forbidden", "Without a tokens file Convoy answers only requests from this machine"));
     }
 
-    static Optional<EarlyRejection> findMalformedRequest(String uri, @Nullable String accept, @Nullable String authority) {
+    static Optional<EarlyRejection> findMalformedRequest(
+            String uri, @Nullable String accept, @Nullable String authority) {
         if (CONTROL_CHARACTER.matcher(uri).find()) {
             return Optional.of(badRequest("The address holds a control character, such as the end of a line"));
         }

@@ -5,8 +5,8 @@ import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
-import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Grants;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.program.decide.HoldScope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,7 +42,9 @@ class RequestScopeResolver {
             case "clusters" -> resolveClusterScopes(pathParameters.getFirst("name"), grants);
             case "runs" -> resolveRunScopes(RunId.parse(pathParameters.getFirst("id")), grants);
             case "waves" -> FleetLocation.inScope(WAVE_PREFIX + pathParameters.getFirst("name"));
-            case "holds" -> resolveHoldScopes(HoldScope.parse(pathParameters.getFirst("scope")).value(), grants);
+            case "holds" ->
+                resolveHoldScopes(
+                        HoldScope.parse(pathParameters.getFirst("scope")).value(), grants);
             default -> FleetLocation.FLEET;
         };
     }
@@ -58,7 +60,10 @@ class RequestScopeResolver {
     }
 
     private FleetLocation resolveRunScopes(RunId id, Grants grants) {
-        FleetLocation scopes = runs.find(id).map(Run::cluster).flatMap(clusterScopes::findScopes).orElse(FleetLocation.FLEET);
+        FleetLocation scopes = runs.find(id)
+                .map(Run::cluster)
+                .flatMap(clusterScopes::findScopes)
+                .orElse(FleetLocation.FLEET);
         if (!grants.canSee(scopes)) {
             throw Refusal.notFound("There is no run " + id);
         }

@@ -73,8 +73,9 @@ class RestEndpointIndex {
 
     /** Returns the HTTP methods of a path in the format of the {@code Allow} header. */
     String describeAllowedMethods(String path) {
-        return findEndpoints(path).flatMap(
-                        endpoint -> endpoint.method().equals("GET") ? Stream.of("GET", "HEAD") : Stream.of(endpoint.method()))
+        return findEndpoints(path)
+                .flatMap(endpoint ->
+                        endpoint.method().equals("GET") ? Stream.of("GET", "HEAD") : Stream.of(endpoint.method()))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
@@ -96,7 +97,8 @@ class RestEndpointIndex {
     }
 
     private Stream<RestEndpoint> findEndpoints(String path) {
-        return endpoints.stream().filter(endpoint -> endpoint.path().matcher(path).matches());
+        return endpoints.stream()
+                .filter(endpoint -> endpoint.path().matcher(path).matches());
     }
 
     private Stream<RestEndpoint> findEndpoints(String path, String method) {

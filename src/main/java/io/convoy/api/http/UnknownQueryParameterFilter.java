@@ -37,16 +37,19 @@ class UnknownQueryParameterFilter {
         if (sentNames.isEmpty()) {
             return null;
         }
-        Set<String> declaredNames = namesByMethod.computeIfAbsent(resource.getResourceMethod(), UnknownQueryParameterFilter::listDeclaredParameters);
+        Set<String> declaredNames = namesByMethod.computeIfAbsent(
+                resource.getResourceMethod(), UnknownQueryParameterFilter::listDeclaredParameters);
         return sentNames.stream()
                 .filter(name -> !declaredNames.contains(name))
                 .findFirst()
-                .map(name -> rejectParameter(name, declaredNames, request.getUriInfo().getPath()))
+                .map(name -> rejectParameter(
+                        name, declaredNames, request.getUriInfo().getPath()))
                 .orElse(null);
     }
 
     private static Response rejectParameter(String name, Set<String> declaredNames, String path) {
-        String fallbackHint = declaredNames.isEmpty() ? "there is none here" : "known here are " + String.join(", ", declaredNames);
+        String fallbackHint =
+                declaredNames.isEmpty() ? "there is none here" : "known here are " + String.join(", ", declaredNames);
         Optional<String> suggestion = NearestWord.find(name, declaredNames);
         String hint = suggestion.map(word -> "did you mean '" + word + "'?").orElse(fallbackHint);
         return ProblemResponses.of(400, "Unknown query parameter '" + name + "': " + hint, path);

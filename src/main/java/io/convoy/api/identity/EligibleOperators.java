@@ -1,8 +1,8 @@
 package io.convoy.api.identity;
 
 import io.convoy.base.Actor;
-import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Permission;
 import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
@@ -53,16 +53,19 @@ record EligibleOperators(List<TokenHolder> holders, FleetLocation clusterScopes,
      *
      * @param excludedActor the person who made the first decision and may not make the second
      */
-    private Optional<String> findMissingOperator(String action, Permission permission, String role, Optional<Actor> excludedActor) {
+    private Optional<String> findMissingOperator(
+            String action, Permission permission, String role, Optional<Actor> excludedActor) {
         boolean hasEligibleHolder = holders.stream()
                 .filter(holder -> holder.grants().allows(permission, clusterScopes))
                 .map(holder -> holder.actor().person())
-                .anyMatch(person ->
-                        excludedActor.filter(actor -> actor.person().equals(person)).isEmpty());
+                .anyMatch(person -> excludedActor
+                        .filter(actor -> actor.person().equals(person))
+                        .isEmpty());
         return hasEligibleHolder
                 ? Optional.empty()
                 : Optional.of("No token holder can " + action + ": "
-                        + excludedActor.map(actor -> "that takes a second person besides " + actor.person())
+                        + excludedActor
+                                .map(actor -> "that takes a second person besides " + actor.person())
                                 .orElse("no token allows " + permission + " here")
                         + ". Create one: ./convoy token create NAME --role " + role);
     }

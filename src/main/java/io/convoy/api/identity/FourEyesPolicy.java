@@ -36,7 +36,12 @@ public class FourEyesPolicy {
     private final WaveService waves;
     private final CallerIdentity caller;
 
-    FourEyesPolicy(FourEyesConfig config, InventoryStore inventory, PlanService plans, WaveService waves, CallerIdentity caller) {
+    FourEyesPolicy(
+            FourEyesConfig config,
+            InventoryStore inventory,
+            PlanService plans,
+            WaveService waves,
+            CallerIdentity caller) {
         this.environments = config.environments().orElse(Set.of()).stream()
                 .map(Environment::parse)
                 .collect(Collectors.toUnmodifiableSet());
@@ -51,7 +56,8 @@ public class FourEyesPolicy {
         if (!requiresTwoPeople(plan.cluster())) {
             return;
         }
-        rejectIfSamePerson(Permission.PLAN_APPROVE, plan.createdBy(), "You created this plan: someone else must approve it");
+        rejectIfSamePerson(
+                Permission.PLAN_APPROVE, plan.createdBy(), "You created this plan: someone else must approve it");
         waves.findWaveStarter(plan.cluster())
                 .ifPresent(starter -> rejectIfSamePerson(
                         Permission.PLAN_APPROVE,
@@ -93,8 +99,8 @@ public class FourEyesPolicy {
         plans.listApprovals(run.cluster()).stream()
                 .filter(approval -> approval.revision() == run.planRevision())
                 .findFirst()
-                .ifPresent(approval ->
-                        rejectIfSamePerson(permission, approval.by(), "You approved this plan: someone else must " + action));
+                .ifPresent(approval -> rejectIfSamePerson(
+                        permission, approval.by(), "You approved this plan: someone else must " + action));
     }
 
     private boolean isPointOfNoReturn(Run run, StepId step) {

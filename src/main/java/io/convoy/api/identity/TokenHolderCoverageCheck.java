@@ -22,7 +22,8 @@ class TokenHolderCoverageCheck implements OperatorCoverageCheck {
     private final FourEyesPolicy fourEyes;
     private final PlanService plans;
 
-    TokenHolderCoverageCheck(TokenHolders tokenHolders, ClusterScopeResolver scopeResolver, FourEyesPolicy fourEyes, PlanService plans) {
+    TokenHolderCoverageCheck(
+            TokenHolders tokenHolders, ClusterScopeResolver scopeResolver, FourEyesPolicy fourEyes, PlanService plans) {
         this.tokenHolders = tokenHolders;
         this.scopeResolver = scopeResolver;
         this.fourEyes = fourEyes;
@@ -35,12 +36,15 @@ class TokenHolderCoverageCheck implements OperatorCoverageCheck {
     }
 
     private Optional<String> findMissingTokenHolder(ClusterName cluster) {
-        EligibleOperators operators =
-                new EligibleOperators(tokenHolders.listHolders(), scopeResolver.findScopes(cluster).orElse(FleetLocation.FLEET), fourEyes.requiresTwoPeople(cluster));
+        EligibleOperators operators = new EligibleOperators(
+                tokenHolders.listHolders(),
+                scopeResolver.findScopes(cluster).orElse(FleetLocation.FLEET),
+                fourEyes.requiresTwoPeople(cluster));
         Optional<Approval> approval = plans.findActiveApproval(cluster);
         return approval.isPresent()
                 ? operators.findMissingGateOperator(
-                        plans.requireRevision(cluster, approval.get().revision()).plan(),
+                        plans.requireRevision(cluster, approval.get().revision())
+                                .plan(),
                         approval.get().by())
                 : plans.findLatest(cluster).flatMap(plan -> operators.findMissingApprover(plan.createdBy()));
     }

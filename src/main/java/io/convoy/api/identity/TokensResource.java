@@ -1,9 +1,9 @@
 package io.convoy.api.identity;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.tokens.Token;
@@ -56,8 +56,9 @@ class TokensResource {
             throw Refusal.invalidAt("", "Say who gets the token and what for: {\"name\": …, \"roles\": [\"viewer\"]}");
         }
         Token.Issued issuedToken = tokens.create(request.toValidatedToken(), caller.actor());
-        return Response.created(
-                        uri.getAbsolutePathBuilder().path(issuedToken.token().id()).build())
+        return Response.created(uri.getAbsolutePathBuilder()
+                        .path(issuedToken.token().id())
+                        .build())
                 .entity(TokenBody.of(issuedToken))
                 .build();
     }

@@ -2,8 +2,8 @@ package io.convoy.api.inventory;
 
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.base.ClusterName;
-import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.discovery.ImportCredentialsCheck;
 import io.convoy.inventory.store.ImportResult;
@@ -23,7 +23,11 @@ public class CallerImports {
     private final PlanService plans;
     private final CallerIdentity caller;
 
-    CallerImports(InventoryImporter importer, ImportCredentialsCheck credentialsCheck, PlanService plans, CallerIdentity caller) {
+    CallerImports(
+            InventoryImporter importer,
+            ImportCredentialsCheck credentialsCheck,
+            PlanService plans,
+            CallerIdentity caller) {
         this.importer = importer;
         this.credentialsCheck = credentialsCheck;
         this.plans = plans;

@@ -1,8 +1,8 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;

@@ -1,7 +1,7 @@
 package io.convoy.api.inventory;
 
-import io.convoy.base.Refusal;
 import io.convoy.base.NearestWord;
+import io.convoy.base.Refusal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -50,11 +50,13 @@ record ClusterSortOrder(SortKey key, boolean descending) {
                 .filter(key -> key.parameterValue().equals(keyName))
                 .findFirst()
                 .map(key -> new ClusterSortOrder(key, descending))
-                .orElseThrow(() -> Refusal.invalidAt("", "Clusters cannot be sorted by '" + keyName + "': " + suggestKey(keyName)));
+                .orElseThrow(() -> Refusal.invalidAt(
+                        "", "Clusters cannot be sorted by '" + keyName + "': " + suggestKey(keyName)));
     }
 
     private static String suggestKey(String keyName) {
-        List<String> keyNames = Arrays.stream(SortKey.values()).map(SortKey::parameterValue).toList();
+        List<String> keyNames =
+                Arrays.stream(SortKey.values()).map(SortKey::parameterValue).toList();
         return NearestWord.find(keyName, keyNames)
                 .map(suggestion -> "did you mean " + suggestion + "?")
                 .orElse("write one of " + String.join(", ", keyNames));

@@ -1,7 +1,7 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.ClusterHistory;
 import jakarta.ws.rs.GET;
@@ -27,6 +27,9 @@ class HistoryResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "The last twenty imports that changed facts of the cluster, newest first")
     public Page<ClusterHistory.ImportedChange> listChanges(@PathParam("name") String name) {
-        return new Page<>(history.listRecentChanges(clusters.requireCluster(name).cluster().name()), null);
+        return new Page<>(
+                history.listRecentChanges(
+                        clusters.requireCluster(name).cluster().name()),
+                null);
     }
 }

@@ -51,6 +51,7 @@ record ImportOptions(
             throw Refusal.invalidAt("", "confirm is the number of clusters that are removed");
         }
         return new RemovalPolicy(
-                BooleanQueryParameter.parse("prune", prune), Optional.ofNullable(confirm).map(Integer::valueOf));
+                BooleanQueryParameter.parse("prune", prune),
+                Optional.ofNullable(confirm).map(Integer::valueOf));
     }
 }

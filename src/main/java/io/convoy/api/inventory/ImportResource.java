@@ -2,8 +2,8 @@ package io.convoy.api.inventory;
 
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.store.InventoryImporter;
 import jakarta.ws.rs.BeanParam;

@@ -1,7 +1,7 @@
 package io.convoy.api.inventory;
 
-import io.convoy.base.Refusal;
 import io.convoy.base.NearestWord;
+import io.convoy.base.Refusal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

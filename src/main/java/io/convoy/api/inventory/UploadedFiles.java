@@ -1,8 +1,8 @@
 package io.convoy.api.inventory;
 
 import io.convoy.base.Refusal;
-import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.binding.SourceFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -61,10 +61,12 @@ public class VisibleClusters {
         return ClusterSummary.of(
                 cluster,
                 new ClusterProgress(
-                        programs.listMembers(), runs.findLatest(cluster.name()).stream().toList()));
+                        programs.listMembers(),
+                        runs.findLatest(cluster.name()).stream().toList()));
     }
 
     ClusterProgress loadProgress() {
-        return new ClusterProgress(programs.listMembers(), runs.latestByCluster().values());
+        return new ClusterProgress(
+                programs.listMembers(), runs.latestByCluster().values());
     }
 }

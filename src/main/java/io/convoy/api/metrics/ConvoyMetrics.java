@@ -31,7 +31,11 @@ class ConvoyMetrics implements MeterBinder {
     private final CachedReading<MetricsSnapshot> cachedSnapshot = new CachedReading<>(this::readSnapshot);
 
     ConvoyMetrics(
-            RunStatistics runs, Subscribers subscribers, HoldService holds, ProgramProgress progress, UnreadableRowRegistry unreadableRows) {
+            RunStatistics runs,
+            Subscribers subscribers,
+            HoldService holds,
+            ProgramProgress progress,
+            UnreadableRowRegistry unreadableRows) {
         this.runs = runs;
         this.subscribers = subscribers;
         this.holds = holds;
@@ -62,7 +66,8 @@ class ConvoyMetrics implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         for (String state : RunStateNames.listRunStates()) {
-            createGauge("convoy.runs", "Runs in this state", snapshot -> snapshot.runs().of("runs", state))
+            createGauge("convoy.runs", "Runs in this state", snapshot -> snapshot.runs()
+                            .of("runs", state))
                     .tag("state", state.toLowerCase(Locale.ROOT))
                     .register(registry);
         }
@@ -75,7 +80,8 @@ class ConvoyMetrics implements MeterBinder {
         FunctionCounter.builder(
                         "convoy.looks",
                         cachedSnapshot,
-                        cached -> cached.extractMetric(snapshot -> snapshot.runs().of("polls", "")))
+                        cached ->
+                                cached.extractMetric(snapshot -> snapshot.runs().of("polls", "")))
                 .description("Polls of runs")
                 .register(registry);
         createGauge("convoy.lateness", "How long the most overdue run has been due", snapshot -> snapshot.runs()
@@ -83,9 +89,15 @@ class ConvoyMetrics implements MeterBinder {
                 .baseUnit("seconds")
                 .register(registry);
         createGauge("convoy.holds", "Active holds", MetricsSnapshot::holds).register(registry);
-        createGauge("convoy.limits.reached", "Limits under which nothing more can start", MetricsSnapshot::limitsReached)
+        createGauge(
+                        "convoy.limits.reached",
+                        "Limits under which nothing more can start",
+                        MetricsSnapshot::limitsReached)
                 .register(registry);
-        createGauge("convoy.unreadable", "Database rows that cannot be read and are skipped", MetricsSnapshot::unreadable)
+        createGauge(
+                        "convoy.unreadable",
+                        "Database rows that cannot be read and are skipped",
+                        MetricsSnapshot::unreadable)
                 .register(registry);
         registerWebhookGauges(registry);
     }

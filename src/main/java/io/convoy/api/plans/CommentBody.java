@@ -33,6 +33,8 @@ record CommentBody(
                 comment.text(),
                 comment.by().name(),
                 comment.at(),
-                comment.resolution().map(resolution -> new ResolutionBody(resolution.by().name(), resolution.at(), resolution.answer())));
+                comment.resolution()
+                        .map(resolution ->
+                                new ResolutionBody(resolution.by().name(), resolution.at(), resolution.answer())));
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.api.plans;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
@@ -59,7 +59,10 @@ class CommentsResource {
     @Operation(summary = "Comments on all revisions of the cluster's plan, oldest first")
     public Page<CommentBody> listComments(@PathParam("name") String name) {
         return new Page<>(
-                comments.findByCluster(requireClusterName(name)).stream().map(CommentBody::of).toList(), null);
+                comments.findByCluster(requireClusterName(name)).stream()
+                        .map(CommentBody::of)
+                        .toList(),
+                null);
     }
 
     @POST
@@ -86,7 +89,8 @@ class CommentsResource {
     @RequiresPermission(Permission.PLAN_COMMENT)
     @Path("/{id}/resolution")
     @Operation(summary = "Resolve a comment")
-    public CommentBody resolveComment(@PathParam("name") String name, @PathParam("id") long id, @Nullable Answer answer) {
+    public CommentBody resolveComment(
+            @PathParam("name") String name, @PathParam("id") long id, @Nullable Answer answer) {
         String answerText = answer == null || answer.answer() == null ? "" : answer.answer();
         return CommentBody.of(comments.resolveComment(requireClusterName(name), id, answerText, caller.actor()));
     }

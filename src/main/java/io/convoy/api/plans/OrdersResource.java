@@ -1,8 +1,8 @@
 package io.convoy.api.plans;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.identity.roles.Permission;
 import io.convoy.provision.orders.PlanOrders;
@@ -40,7 +40,8 @@ class OrdersResource {
         Page<PlannedOrder> page = Paging.of(limit, after)
                 .selectPage(
                         orders.listOrders(clusters.requireCluster(name).cluster()),
-                        plannedOrder -> plannedOrder.step() + "/" + plannedOrder.order().node());
+                        plannedOrder ->
+                                plannedOrder.step() + "/" + plannedOrder.order().node());
         return new Page<>(page.items().stream().map(OrderBody::of).toList(), page.next());
     }
 }

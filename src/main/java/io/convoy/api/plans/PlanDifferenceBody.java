@@ -31,7 +31,9 @@ public record PlanDifferenceBody(
 
         static Field of(PlanDifference.FieldChange change) {
             return new Field(
-                    change.pointer(), change.oldValue().orElse(null), change.newValue().orElse(null));
+                    change.pointer(),
+                    change.oldValue().orElse(null),
+                    change.newValue().orElse(null));
         }
     }
 

@@ -1,15 +1,15 @@
 package io.convoy.api.plans;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.identity.FourEyesPolicy;
 import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
-import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.plan.review.PlanService;
 import jakarta.ws.rs.Consumes;
@@ -99,7 +99,8 @@ class PlanResource {
     @Path("/{revision}")
     @Produces("application/yaml;qs=0.9")
     public String getYaml(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return PlanSerializer.toYaml(plans.requireRevision(requireClusterName(name), revision).plan());
+        return PlanSerializer.toYaml(
+                plans.requireRevision(requireClusterName(name), revision).plan());
     }
 
     @GET
@@ -107,7 +108,8 @@ class PlanResource {
     @Path("/{revision}")
     @Produces("text/markdown;qs=0.8")
     public String getMarkdown(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return PlanMarkdown.render(plans.requireRevision(requireClusterName(name), revision).plan());
+        return PlanMarkdown.render(
+                plans.requireRevision(requireClusterName(name), revision).plan());
     }
 
     @GET
@@ -122,7 +124,8 @@ class PlanResource {
         int laterRevision = plans.requireRevision(cluster, revision).revision();
         String baseRevision = Optional.ofNullable(against).orElse(String.valueOf(laterRevision - 1));
         int earlierRevision = plans.requireRevision(cluster, baseRevision).revision();
-        return PlanDifferenceBody.of(laterRevision, earlierRevision, plans.compareRevisions(cluster, earlierRevision, laterRevision));
+        return PlanDifferenceBody.of(
+                laterRevision, earlierRevision, plans.compareRevisions(cluster, earlierRevision, laterRevision));
     }
 
     @PUT
@@ -139,8 +142,12 @@ class PlanResource {
         ClusterName cluster = requireClusterName(name);
         PlanRevision plan = plans.requireRevision(cluster, revision);
         fourEyes.checkApproval(plan);
-        return ApprovalBody.of(
-                plans.approvePlan(cluster, plan.revision(), requestOrEmpty.parseDigest(), requestOrEmpty.commentOrEmpty(), caller.actor()));
+        return ApprovalBody.of(plans.approvePlan(
+                cluster,
+                plan.revision(),
+                requestOrEmpty.parseDigest(),
+                requestOrEmpty.commentOrEmpty(),
+                caller.actor()));
     }
 
     @DELETE

@@ -32,7 +32,7 @@ class ReviewResource {
             summary = "A revision in words: each step with its command and its undo, what clients notice, comments, and"
                     + " which steps are as in the approved revision")
     public ReviewBody getReview(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return ReviewBody.of(
-                reviews.assembleReview(plans.requireRevision(clusters.requireCluster(name).cluster().name(), revision)));
+        return ReviewBody.of(reviews.assembleReview(
+                plans.requireRevision(clusters.requireCluster(name).cluster().name(), revision)));
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.Role;
@@ -52,8 +52,10 @@ class CalendarResource {
                             + " and end; from= to= (from two weeks ago, for three months)")
     public Page<CalendarEntry> listEntries(
             @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-        Instant start = from == null ? clock.instant().minus(DEFAULT_PAST) : TimelineResource.parseInstant("from", from);
-        Instant end = to == null ? start.plus(DEFAULT_PAST).plus(DEFAULT_FUTURE) : TimelineResource.parseInstant("to", to);
+        Instant start =
+                from == null ? clock.instant().minus(DEFAULT_PAST) : TimelineResource.parseInstant("from", from);
+        Instant end =
+                to == null ? start.plus(DEFAULT_PAST).plus(DEFAULT_FUTURE) : TimelineResource.parseInstant("to", to);
         return new Page<>(timelines.listCalendarEntries(new Span(start, end)), null);
     }
 
@@ -68,10 +70,12 @@ class CalendarResource {
     public String getFeed(@QueryParam("token") @Nullable String token) {
         boolean hasOnlyCalendarRole = caller.grants().all().stream().allMatch(grant -> grant.role() == Role.CALENDAR);
         if (token != null && !hasOnlyCalendarRole) {
-            throw Refusal.conflict("Only tokens of the role calendar are allowed in a URL, because URLs appear in logs");
+            throw Refusal.conflict(
+                    "Only tokens of the role calendar are allowed in a URL, because URLs appear in logs");
         }
         Instant now = clock.instant();
-        return CalendarFeed.render(timelines.listCalendarEntries(new Span(now.minus(DEFAULT_PAST), now.plus(DEFAULT_FUTURE))), now);
+        return CalendarFeed.render(
+                timelines.listCalendarEntries(new Span(now.minus(DEFAULT_PAST), now.plus(DEFAULT_FUTURE))), now);
     }
 
     @POST

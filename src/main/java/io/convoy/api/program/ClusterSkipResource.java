@@ -26,7 +26,8 @@ class ClusterSkipResource {
     private final CallerIdentity caller;
     private final FourEyesPolicy fourEyes;
 
-    ClusterSkipResource(ClusterSkipService skipService, InventoryStore inventory, CallerIdentity caller, FourEyesPolicy fourEyes) {
+    ClusterSkipResource(
+            ClusterSkipService skipService, InventoryStore inventory, CallerIdentity caller, FourEyesPolicy fourEyes) {
         this.skipService = skipService;
         this.inventory = inventory;
         this.caller = caller;

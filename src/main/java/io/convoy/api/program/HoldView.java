@@ -16,6 +16,11 @@ public record HoldView(
     static HoldView of(HoldService.ActiveHold activeHold) {
         Hold hold = activeHold.hold();
         return new HoldView(
-                hold.scope().value(), activeHold.clusterCount(), hold.reason(), hold.until(), hold.setBy(), hold.setAt());
+                hold.scope().value(),
+                activeHold.clusterCount(),
+                hold.reason(),
+                hold.until(),
+                hold.setBy(),
+                hold.setAt());
     }
 }

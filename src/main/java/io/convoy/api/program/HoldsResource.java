@@ -1,10 +1,10 @@
 package io.convoy.api.program;
 
+import io.convoy.api.http.BooleanQueryParameter;
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.CallerPermissions;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
-import io.convoy.api.http.BooleanQueryParameter;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.HoldScope;
@@ -61,7 +61,8 @@ class HoldsResource {
      * fleet, because its reason and cluster count concern other tenants.
      */
     static boolean isVisible(HoldScope scope, CallerPermissions permissions) {
-        return permissions.canSeeAllClusters() || scope.cluster().filter(permissions::canSeeCluster).isPresent();
+        return permissions.canSeeAllClusters()
+                || scope.cluster().filter(permissions::canSeeCluster).isPresent();
     }
 
     @PUT

@@ -1,15 +1,15 @@
 package io.convoy.api.program;
 
+import io.convoy.api.http.BooleanQueryParameter;
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Preconditions;
-import io.convoy.api.http.BooleanQueryParameter;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.form.CalendarDefaultZone;
-import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.form.ProgramProblemLocator;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.form.Selection;
 import io.convoy.program.model.ImportedCalendar;
 import io.convoy.program.model.Program;
@@ -188,13 +188,15 @@ class ProgramResource {
             @QueryParam("allowEmpty") @Nullable String allowEmpty,
             @QueryParam("comment") @Nullable String comment,
             String document) {
-        Optional<Long> expectedVersion = preconditions.resolveExpectedVersion(programs.readProgram().version(), requiresIfMatch.get());
+        Optional<Long> expectedVersion =
+                preconditions.resolveExpectedVersion(programs.readProgram().version(), requiresIfMatch.get());
         Program program = ProgramSerializer.parse(document);
         ProgramChange change = new ProgramChange(
                 program,
                 expectedVersion,
                 BooleanQueryParameter.parse("allowEmpty", allowEmpty),
                 Optional.ofNullable(comment).orElse(""));
-        return ProgramProblemLocator.withProblemLocations(document, () -> toJsonResponse(programs.replaceProgram(change, caller.actor())));
+        return ProgramProblemLocator.withProblemLocations(
+                document, () -> toJsonResponse(programs.replaceProgram(change, caller.actor())));
     }
 }

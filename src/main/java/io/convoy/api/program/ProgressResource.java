@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.LimitUse;
 import io.convoy.wave.service.ProgramProgress;

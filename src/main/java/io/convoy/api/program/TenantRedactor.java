@@ -102,7 +102,8 @@ final class TenantRedactor {
 
     /** Returns the hold without its reason and without the number of other clusters that it affects. */
     static HoldView redactHold(HoldView hold) {
-        return new HoldView(hold.scope(), 1, CallerPermissions.REDACTED_REASON, hold.until(), hold.setBy(), hold.setAt());
+        return new HoldView(
+                hold.scope(), 1, CallerPermissions.REDACTED_REASON, hold.until(), hold.setBy(), hold.setAt());
     }
 
     /**
@@ -111,7 +112,10 @@ final class TenantRedactor {
      * @param reasonRedactor redacts the run's own reason, which may still quote a hold that has since been removed
      */
     static Explanation redactExplanation(Explanation explanation, UnaryOperator<String> reasonRedactor) {
-        boolean isClusterLocal = explanation.keptBy().filter(kind -> !CLUSTER_LOCAL_REASONS.contains(kind)).isEmpty();
+        boolean isClusterLocal = explanation
+                .keptBy()
+                .filter(kind -> !CLUSTER_LOCAL_REASONS.contains(kind))
+                .isEmpty();
         return new Explanation(
                 explanation.cluster(),
                 explanation.moving(),

@@ -36,8 +36,7 @@ class TimelineResource {
     @Operation(
             summary = "When each wave and cluster has moved or is expected to, with windows (from=, to=; the next four"
                     + " weeks), freezes and holds",
-            description =
-                    "Each end has two estimates: the likely time and the P90.")
+            description = "Each end has two estimates: the likely time and the P90.")
     public Timeline getTimeline(@QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
         Instant start = from == null ? clock.instant() : parseInstant("from", from);
         Instant end = to == null ? start.plus(DEFAULT_SPAN) : parseInstant("to", to);

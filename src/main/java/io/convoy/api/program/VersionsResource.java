@@ -1,8 +1,8 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.wave.service.ProgramVersions;
@@ -32,7 +32,8 @@ class VersionsResource {
     @Operation(summary = "All versions of the program, newest first")
     public Page<ProgramVersions.Version> listVersions(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).selectPage(versions.listVersions(), version -> String.valueOf(version.version()));
+        return Paging.of(limit, after)
+                .selectPage(versions.listVersions(), version -> String.valueOf(version.version()));
     }
 
     @GET

@@ -33,6 +33,7 @@ public class VisibleActionItems {
      */
     private boolean isVisible(ActionItem actionItem) {
         return permissions.canSeeAllClusters()
-                || (actionItem.run().isPresent() && actionItem.clusters().stream().allMatch(permissions::canSeeCluster));
+                || (actionItem.run().isPresent()
+                        && actionItem.clusters().stream().allMatch(permissions::canSeeCluster));
     }
 }

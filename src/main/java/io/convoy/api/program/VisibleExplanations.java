@@ -3,8 +3,8 @@ package io.convoy.api.program;
 import io.convoy.api.http.CallerPermissions;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.service.Explanation;
 import io.convoy.wave.service.ClusterExplainer;
+import io.convoy.wave.service.Explanation;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
@@ -27,6 +27,8 @@ public class VisibleExplanations {
     public Explanation explainCluster(ClusterName name) {
         inventory.get(name);
         Explanation explanation = explainer.explain(name);
-        return permissions.canSeeAllClusters() ? explanation : TenantRedactor.redactExplanation(explanation, permissions::redactReason);
+        return permissions.canSeeAllClusters()
+                ? explanation
+                : TenantRedactor.redactExplanation(explanation, permissions::redactReason);
     }
 }

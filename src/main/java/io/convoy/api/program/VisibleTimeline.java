@@ -2,8 +2,8 @@ package io.convoy.api.program;
 
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.CallerPermissions;
-import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
 import io.convoy.wave.timeline.CalendarEntry;
 import io.convoy.wave.timeline.Timeline;

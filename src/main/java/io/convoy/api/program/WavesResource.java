@@ -1,8 +1,8 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerPermissions;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.admission.WaveReports;

@@ -1,11 +1,11 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.form.ProgramProblemLocator;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.simulation.forecast.LimitCost;
 import io.convoy.wave.service.ProgramService;

@@ -23,7 +23,8 @@ class WindowAndHoldsResource {
     private final InventoryStore inventory;
     private final CallerPermissions permissions;
 
-    WindowAndHoldsResource(ProgramProgress progress, HoldService holds, InventoryStore inventory, CallerPermissions permissions) {
+    WindowAndHoldsResource(
+            ProgramProgress progress, HoldService holds, InventoryStore inventory, CallerPermissions permissions) {
         this.progress = progress;
         this.holds = holds;
         this.inventory = inventory;

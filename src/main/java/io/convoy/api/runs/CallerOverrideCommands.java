@@ -28,7 +28,11 @@ public class CallerOverrideCommands {
     private final FourEyesPolicy fourEyes;
 
     CallerOverrideCommands(
-            RunService runs, RunOverrides overrides, RunAbandonment abandonment, CallerIdentity caller, FourEyesPolicy fourEyes) {
+            RunService runs,
+            RunOverrides overrides,
+            RunAbandonment abandonment,
+            CallerIdentity caller,
+            FourEyesPolicy fourEyes) {
         this.runs = runs;
         this.overrides = overrides;
         this.abandonment = abandonment;
@@ -37,7 +41,8 @@ public class CallerOverrideCommands {
     }
 
     public void overrideStep(RunId run, StepId step, @Nullable List<String> acceptedLosses, @Nullable String reason) {
-        overrides.overrideStep(run, step, checkNames(acceptedLosses, "/lose"), authorizeWithReason(run, reason), caller.actor());
+        overrides.overrideStep(
+                run, step, checkNames(acceptedLosses, "/lose"), authorizeWithReason(run, reason), caller.actor());
     }
 
     public void waiveObjections(RunId run, @Nullable List<String> names, @Nullable String reason) {

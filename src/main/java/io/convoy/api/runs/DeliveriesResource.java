@@ -1,9 +1,9 @@
 package io.convoy.api.runs;
 
 import io.convoy.api.http.CallerPermissions;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
@@ -52,12 +52,15 @@ class DeliveriesResource {
         // permission.
         boolean includeResponses = permissions.hasPermission(Permission.HOOK_READ, cluster);
         Paging paging = Paging.of(limit, after);
-        long beforeNumber = paging.after().map(DeliveriesResource::parseDeliveryNumber).orElse(Long.MAX_VALUE);
+        long beforeNumber =
+                paging.after().map(DeliveriesResource::parseDeliveryNumber).orElse(Long.MAX_VALUE);
         List<DeliveryBody> bodies = deliveries.listByRun(run, beforeNumber, paging.limit()).stream()
                 .map(delivery -> DeliveryBody.of(delivery, includeResponses))
                 .toList();
         boolean isFullPage = bodies.size() == paging.limit();
-        return new Page<>(bodies, isFullPage ? String.valueOf(bodies.get(bodies.size() - 1).number()) : null);
+        return new Page<>(
+                bodies,
+                isFullPage ? String.valueOf(bodies.get(bodies.size() - 1).number()) : null);
     }
 
     private static long parseDeliveryNumber(String after) {

@@ -1,7 +1,7 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.execution.engine.RunService;

@@ -1,7 +1,7 @@
 package io.convoy.api.runs;
 
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.execution.engine.RunService;
@@ -68,6 +68,10 @@ class LatenciesResource {
         if (runs.find(run).isEmpty()) {
             throw Refusal.notFound("There is no run " + run);
         }
-        return new Page<>(latencyStore.listSamples(run, MAX_SAMPLES).stream().map(LatencyBody::of).toList(), null);
+        return new Page<>(
+                latencyStore.listSamples(run, MAX_SAMPLES).stream()
+                        .map(LatencyBody::of)
+                        .toList(),
+                null);
     }
 }

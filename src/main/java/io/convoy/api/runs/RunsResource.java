@@ -1,9 +1,9 @@
 package io.convoy.api.runs;
 
 import io.convoy.api.http.CallerPermissions;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.RunStateNames;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
@@ -66,8 +66,8 @@ class RunsResource {
                                 .filter(run -> permissions.canSeeCluster(run.cluster()))
                                 .filter(run ->
                                         cluster == null || run.cluster().value().equals(cluster))
-                                .filter(run ->
-                                        wantedState == null || run.state().word().equals(wantedState))
+                                .filter(run -> wantedState == null
+                                        || run.state().word().equals(wantedState))
                                 .map(run -> RunSummary.of(run, permissions))
                                 .toList(),
                         RunSummary::id);

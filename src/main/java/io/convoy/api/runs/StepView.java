@@ -57,11 +57,16 @@ public record StepView(
                 step.planned().apply().tag(),
                 step.planned().undo().step().map(Step::tag),
                 step.status().name(),
-                lastAttempt.map(latestAttempt -> computeElapsedSeconds(attempts, latestAttempt, now)).orElse(0.0),
+                lastAttempt
+                        .map(latestAttempt -> computeElapsedSeconds(attempts, latestAttempt, now))
+                        .orElse(0.0),
                 step.planned().expected(),
                 step.planned().limit(),
                 lastAttempt.filter(Attempt::isOpen).flatMap(Attempt::progress),
-                lastAttempt.filter(attempt -> !attempt.isOpen()).map(Attempt::notes).orElse(List.of()),
+                lastAttempt
+                        .filter(attempt -> !attempt.isOpen())
+                        .map(Attempt::notes)
+                        .orElse(List.of()),
                 attempts.stream().map(StepView::of).toList());
     }
 

@@ -14,7 +14,8 @@ final class LongPollListener implements StatusListener {
     private final StatusResponseWriter responseWriter;
     private final EventLoopBatchers.Batcher batcher;
 
-    LongPollListener(HttpServerResponse response, StatusResponseWriter responseWriter, EventLoopBatchers.Batcher batcher) {
+    LongPollListener(
+            HttpServerResponse response, StatusResponseWriter responseWriter, EventLoopBatchers.Batcher batcher) {
         this.response = response;
         this.responseWriter = responseWriter;
         this.batcher = batcher;

@@ -3,9 +3,9 @@ package io.convoy.api.status;
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.CallerPermissions;
 import io.convoy.api.http.MissingPermissionException;
-import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
@@ -136,7 +136,8 @@ class PermitResource {
         requireManageablePermit(cluster.name(), permitId);
         SchemaPermits.validateTimeToLive(requestOrEmpty.timeToLive());
         // An unknown or expired permit gets its specific error, regardless of the state of the nodes.
-        if (permits.listOpen(cluster.name()).stream().anyMatch(openPermit -> openPermit.id().equals(permitId))) {
+        if (permits.listOpen(cluster.name()).stream()
+                .anyMatch(openPermit -> openPermit.id().equals(permitId))) {
             requireSchemaChangesAllowed(cluster);
         }
         return PermitBody.of(permits.renew(cluster.name(), permitId, requestOrEmpty.timeToLive(), caller.actor()));

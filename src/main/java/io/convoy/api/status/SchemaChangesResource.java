@@ -39,7 +39,8 @@ class SchemaChangesResource {
             responseCode = "423",
             description = "No, or Convoy does not know. Ask again after the seconds in Retry-After")
     public SchemaChangesBody checkSchemaChanges(@PathParam("name") String name) {
-        ClusterStatus status = statuses.readCurrent(clusters.requireCluster(name).cluster());
+        ClusterStatus status =
+                statuses.readCurrent(clusters.requireCluster(name).cluster());
         SchemaPermission permission = status.schemaChanges();
         if (!permission.allowed()) {
             throw Refusal.locked(permission.reason(), permission.retryAfter());

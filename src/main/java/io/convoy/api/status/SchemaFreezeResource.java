@@ -35,7 +35,8 @@ class SchemaFreezeResource {
     private final SchemaPermits permits;
     private final CallerIdentity caller;
 
-    SchemaFreezeResource(ClusterLookup clusters, OperatorFreezes freezes, SchemaPermits permits, CallerIdentity caller) {
+    SchemaFreezeResource(
+            ClusterLookup clusters, OperatorFreezes freezes, SchemaPermits permits, CallerIdentity caller) {
         this.clusters = clusters;
         this.freezes = freezes;
         this.permits = permits;

@@ -36,7 +36,8 @@ class StatusFastPathFilter {
     private final Authentication authentication;
     private final EventLoopBatchers batchers = new EventLoopBatchers();
 
-    StatusFastPathFilter(NodeStatusService statuses, StatusResponseWriter responseWriter, Authentication authentication) {
+    StatusFastPathFilter(
+            NodeStatusService statuses, StatusResponseWriter responseWriter, Authentication authentication) {
         this.statuses = statuses;
         this.responseWriter = responseWriter;
         this.authentication = authentication;
@@ -58,7 +59,10 @@ class StatusFastPathFilter {
         if (query == null) {
             handleConditionalGet(context, cachedStatus.get(), ifNoneMatch);
         } else {
-            handleLongPoll(context, cachedStatus.get().cluster(), ifNoneMatch == null ? LongPollQuery.tryParse(query) : Optional.empty());
+            handleLongPoll(
+                    context,
+                    cachedStatus.get().cluster(),
+                    ifNoneMatch == null ? LongPollQuery.tryParse(query) : Optional.empty());
         }
     }
 
@@ -98,7 +102,9 @@ class StatusFastPathFilter {
         } else {
             context.vertx()
                     .executeBlocking(
-                            () -> authentication.isAllowedForCluster(context.request(), Permission.STATUS_READ, cluster), false)
+                            () -> authentication.isAllowedForCluster(
+                                    context.request(), Permission.STATUS_READ, cluster),
+                            false)
                     .onFailure(context::fail)
                     .onSuccess(isAllowed -> {
                         if (isAllowed) {
@@ -111,7 +117,8 @@ class StatusFastPathFilter {
     }
 
     private void awaitChange(RoutingContext context, ClusterName cluster, LongPollQuery poll) {
-        LongPollListener listener = new LongPollListener(context.response(), responseWriter, batchers.forCurrentThread());
+        LongPollListener listener =
+                new LongPollListener(context.response(), responseWriter, batchers.forCurrentThread());
         Runnable unsubscribe = statuses.addListener(cluster, poll.knownVersion(), poll.timeout(), listener);
         context.response().closeHandler(ignored -> unsubscribe.run());
     }

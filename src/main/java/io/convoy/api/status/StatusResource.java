@@ -62,10 +62,12 @@ class StatusResource {
             @QueryParam("wait") @Nullable String wait,
             @QueryParam("since") @Nullable String since,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
-        Duration timeout = Optional.ofNullable(wait).map(LongPollQuery::parseTimeout).orElse(Duration.ZERO);
+        Duration timeout =
+                Optional.ofNullable(wait).map(LongPollQuery::parseTimeout).orElse(Duration.ZERO);
         ClientStatusVersions clientVersions = ClientStatusVersions.of(since, ifNoneMatch);
         Cluster cluster = clusters.requireCluster(name).cluster();
-        return statuses.awaitChange(cluster, clientVersions.newestKnownVersion(), timeout).map(status -> responseWriter.toResponse(status, clientVersions));
+        return statuses.awaitChange(cluster, clientVersions.newestKnownVersion(), timeout)
+                .map(status -> responseWriter.toResponse(status, clientVersions));
     }
 
     @GET

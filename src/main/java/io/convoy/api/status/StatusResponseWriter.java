@@ -40,7 +40,8 @@ class StatusResponseWriter {
     Response toResponse(ClusterStatus status, ClientStatusVersions clientVersions) {
         return clientVersions.isUnchanged(status)
                 ? toNotModifiedResponse(status)
-                : buildWithCacheHeaders(Response.ok(serializeCached(status).bytes(), MediaType.APPLICATION_JSON_TYPE), status);
+                : buildWithCacheHeaders(
+                        Response.ok(serializeCached(status).bytes(), MediaType.APPLICATION_JSON_TYPE), status);
     }
 
     private static Response toNotModifiedResponse(ClusterStatus status) {

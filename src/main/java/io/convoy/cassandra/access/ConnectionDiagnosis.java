@@ -31,7 +31,8 @@ public final class ConnectionDiagnosis {
                     listener -> "the name " + listener.endpoint().host()
                             + " does not resolve. Correct it in the inventory, or in the DNS of Convoy's machine"),
             conclusive(
-                    hasType(NoRouteToHostException.class).or(messageMatches("(?i)network is unreachable|no route to host")),
+                    hasType(NoRouteToHostException.class)
+                            .or(messageMatches("(?i)network is unreachable|no route to host")),
                     listener -> "Convoy's machine has no route to it. Check its network, VPN and routes"),
             conclusive(
                     messageMatches("(?i)connect(ion)? timed out"),
@@ -45,43 +46,54 @@ public final class ConnectionDiagnosis {
                                     ? "; if JMX listens on the node's loopback only, Cassandra's default, set "
                                             + listener.inventoryPath() + ".command"
                                     : "")),
-            conclusive(hasType(CertificateExpiredException.class), listener -> "its certificate has expired. Renew it on the node"),
             conclusive(
-                    hasType(CertificateException.class).and(messageMatches("(?i)no (subject alternative|name matching|subject)")),
+                    hasType(CertificateExpiredException.class),
+                    listener -> "its certificate has expired. Renew it on the node"),
+            conclusive(
+                    hasType(CertificateException.class)
+                            .and(messageMatches("(?i)no (subject alternative|name matching|subject)")),
                     listener -> "its certificate is for another name than "
-                            + listener.endpoint().host() + ". Correct the certificate or the address, or set " + listener.inventoryPath()
+                            + listener.endpoint().host() + ". Correct the certificate or the address, or set "
+                            + listener.inventoryPath()
                             + ".hostnameValidation: false"),
             conclusive(
                     hasType(CertPathBuilderException.class)
                             .or(messageMatches("(?i)unable to find valid certification path|path does not chain")),
-                    listener -> "its certificate is not trusted. Add the certificate of its issuer to " + listener.inventoryPath()
+                    listener -> "its certificate is not trusted. Add the certificate of its issuer to "
+                            + listener.inventoryPath()
                             + ".trustStore"
                             + listener.tls()
                                     .flatMap(tls -> tls.trustStore())
                                     .map(store -> " (" + store.file() + ")")
                                     .orElse("")),
-            conclusive(hasType(SSLException.class).and(messageMatches("bad_certificate|certificate_|unknown_ca")), listener -> listener.tls()
-                    .flatMap(tls -> tls.keyStore())
-                    .map(store -> "it does not accept the certificate in " + listener.inventoryPath() + ".keyStore (" + store.file()
-                            + "). Add it, or its issuer, to the node's trust store")
-                    .orElse("it wants a certificate of Convoy's (mutual TLS). Set " + listener.inventoryPath() + ".keyStore")),
             conclusive(
-                    hasType(SSLException.class).and(messageMatches("(?i)unsupported or unrecognized|not an SSL/TLS record")),
+                    hasType(SSLException.class).and(messageMatches("bad_certificate|certificate_|unknown_ca")),
+                    listener -> listener.tls()
+                            .flatMap(tls -> tls.keyStore())
+                            .map(store ->
+                                    "it does not accept the certificate in " + listener.inventoryPath() + ".keyStore ("
+                                            + store.file() + "). Add it, or its issuer, to the node's trust store")
+                            .orElse("it wants a certificate of Convoy's (mutual TLS). Set " + listener.inventoryPath()
+                                    + ".keyStore")),
+            conclusive(
+                    hasType(SSLException.class)
+                            .and(messageMatches("(?i)unsupported or unrecognized|not an SSL/TLS record")),
                     listener -> "it does not encrypt this port. Remove " + listener.inventoryPath()
                             + ".securityProtocol, or switch encryption on in the node's configuration"),
             conclusive(
                     TlsExpectedException.class::isInstance,
                     listener -> "it expects TLS. Set " + listener.inventoryPath() + ".securityProtocol: SSL"),
             inconclusive(
-                    hasType(SSLException.class).and(messageMatches("(?i)terminated the handshake|handshake_failure|protocol_version")),
+                    hasType(SSLException.class)
+                            .and(messageMatches("(?i)terminated the handshake|handshake_failure|protocol_version")),
                     listener ->
                             "it ended the TLS handshake. Check that it encrypts this port, and that it and Convoy's Java have a"
                                     + " TLS version and a cipher suite in common"),
             conclusive(
                     hasType(AuthenticationException.class)
                             .or(hasType(SecurityException.class).and(messageMatches("(?i)authentication failed"))),
-                    listener -> "it refuses the login. Correct the user and the password behind " + listener.inventoryPath()
-                            + ".credentials"),
+                    listener -> "it refuses the login. Correct the user and the password behind "
+                            + listener.inventoryPath() + ".credentials"),
             conclusive(
                     hasType(SecurityException.class).and(messageMatches("(?i)access denied")),
                     listener -> "the user may not do this. Give the user of " + listener.inventoryPath()
@@ -98,7 +110,8 @@ public final class ConnectionDiagnosis {
     private final Predicate<Throwable> symptom;
     private final Function<NodeListener, String> advice;
 
-    private ConnectionDiagnosis(boolean isConclusive, Predicate<Throwable> symptom, Function<NodeListener, String> advice) {
+    private ConnectionDiagnosis(
+            boolean isConclusive, Predicate<Throwable> symptom, Function<NodeListener, String> advice) {
         this.isConclusive = isConclusive;
         this.symptom = symptom;
         this.advice = advice;
@@ -108,7 +121,8 @@ public final class ConnectionDiagnosis {
         return new ConnectionDiagnosis(true, symptom, advice);
     }
 
-    private static ConnectionDiagnosis inconclusive(Predicate<Throwable> symptom, Function<NodeListener, String> advice) {
+    private static ConnectionDiagnosis inconclusive(
+            Predicate<Throwable> symptom, Function<NodeListener, String> advice) {
         return new ConnectionDiagnosis(false, symptom, advice);
     }
 

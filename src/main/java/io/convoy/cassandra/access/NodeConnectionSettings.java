@@ -34,16 +34,21 @@ public record NodeConnectionSettings(
     public NodeSockets createCqlSockets(Endpoint endpoint) {
         Endpoint routedEndpoint = new Endpoint(route().translateAddress(endpoint.host()), endpoint.port());
         return new NodeSockets(
-                NodeListener.forCql(routedEndpoint, route().tls()), HostSockets.directTo(routedEndpoint.host(), connectTimeout), tlsContexts);
+                NodeListener.forCql(routedEndpoint, route().tls()),
+                HostSockets.directTo(routedEndpoint.host(), connectTimeout),
+                tlsContexts);
     }
 
     /** Returns the socket factory for a node's JMX port, given the address by which its peers know it. */
     public NodeSockets createJmxSockets(String address) {
         Optional<Jmx> jmx = cluster.access().flatMap(Access::jmx);
-        Endpoint routedEndpoint = new Endpoint(route().translateAddress(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
+        Endpoint routedEndpoint = new Endpoint(
+                route().translateAddress(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
         Optional<Tls> tls = jmx.flatMap(Jmx::tls).map(jmxTls -> jmxTls.withFallbackStores(route().tls()));
         HostSockets transport = jmx.flatMap(Jmx::command)
-                .map(name -> name.equals(PORT_FORWARD) ? portForwarder.apply(address) : createTunnel(name, routedEndpoint.host()))
+                .map(name -> name.equals(PORT_FORWARD)
+                        ? portForwarder.apply(address)
+                        : createTunnel(name, routedEndpoint.host()))
                 .orElseGet(() -> HostSockets.directTo(routedEndpoint.host(), connectTimeout));
         return new NodeSockets(NodeListener.forJmx(routedEndpoint, tls), transport, tlsContexts);
     }

@@ -2,8 +2,8 @@ package io.convoy.cassandra.access;
 
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.NodeRoute.Tls;
-import io.convoy.jmx.TlsSockets;
 import io.convoy.jmx.HostSockets;
+import io.convoy.jmx.TlsSockets;
 import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLContext;
@@ -14,7 +14,8 @@ import javax.net.ssl.SSLSocket;
  *
  * @param transport opens the underlying unencrypted sockets, directly or through a tunnel
  */
-public record NodeSockets(NodeListener listener, HostSockets transport, TlsContexts tlsContexts) implements HostSockets {
+public record NodeSockets(NodeListener listener, HostSockets transport, TlsContexts tlsContexts)
+        implements HostSockets {
 
     @Override
     public Socket open(int port) throws IOException {

@@ -1,11 +1,11 @@
 package io.convoy.cassandra.clients;
 
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -68,7 +68,11 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
 
         String summary = "Clients send requests to " + datacenter
                 + ", which has no data yet. Once it has replicas, their reads would miss" + " rows without an error";
-        return StepObjections.raise(context, summary, tracker.listObjections(log, senders::contains), ClientCheckIntervals.POLL_INTERVAL)
+        return StepObjections.raise(
+                        context,
+                        summary,
+                        tracker.listObjections(log, senders::contains),
+                        ClientCheckIntervals.POLL_INTERVAL)
                 .or(() -> awaitQuiet(datacenter, log))
                 .or(() -> awaitDrivers(step, log, context))
                 .orElseGet(() -> toDoneOutcome(datacenter, log));
@@ -78,7 +82,8 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
     private static Set<String> listSenders(
             ClientActivityLog previousLog, ClientSample sample, ClientActivity activity, StepContext context) {
         return sample.clients()
-                .filter(client -> activity.activeClients().contains(client.name()) || previousLog.hasSentRequests(client.name()))
+                .filter(client ->
+                        activity.activeClients().contains(client.name()) || previousLog.hasSentRequests(client.name()))
                 .filter(client -> !StepObjections.isWaived(context, client.waiverName()))
                 .map(ConnectedClient::name)
                 .collect(Collectors.toSet());
@@ -109,7 +114,8 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
         return awaitedClients.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Outcome.waiting(
-                        "Watches for " + DurationText.format(requiredWait) + " whether " + ClientMessages.joinFirstItems(awaitedClients)
+                        "Watches for " + DurationText.format(requiredWait) + " whether "
+                                + ClientMessages.joinFirstItems(awaitedClients)
                                 + " will use " + step.datacenter()
                                 + ": a driver tries a node again only some time after it refused the login",
                         ClientCheckIntervals.POLL_INTERVAL));
@@ -119,8 +125,8 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
         String sentenceStart = "The " + Plurals.format(log.latest().nodes().size(), "node") + " of " + datacenter
                 + " that could be read counted ";
         return Outcome.done(log.lastRequest()
-                .map(lastRequest -> sentenceStart + "requests for " + ClientMessages.formatRequestCounts(log.requests()) + ", and none since "
-                        + DurationText.formatInstant(lastRequest))
+                .map(lastRequest -> sentenceStart + "requests for " + ClientMessages.formatRequestCounts(log.requests())
+                        + ", and none since " + DurationText.formatInstant(lastRequest))
                 .orElse(sentenceStart + "no request of an application that is not waived"));
     }
 }

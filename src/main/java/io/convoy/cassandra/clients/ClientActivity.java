@@ -91,18 +91,20 @@ record ClientActivity(
             }
         }
         Set<String> preparedKeyspaces = new TreeSet<>();
-        intervals.forEach(
-                node -> preparedKeyspaces.addAll(node.computeIncrease(NodeSample::prepares).keySet()));
+        intervals.forEach(node -> preparedKeyspaces.addAll(
+                node.computeIncrease(NodeSample::prepares).keySet()));
 
         Map<String, Long> requests = new TreeMap<>();
         Set<String> activeSenders = new TreeSet<>();
         boolean hasUnknownSender = false;
         for (NodeInterval node : intervals) {
             List<String> senders = node.listActiveClients(isWaived.negate(), 0);
-            boolean hasBusyClient =
-                    !node.listActiveClients(isWaived.negate(), METADATA_MESSAGES).isEmpty();
-            Map<String, Long> nodeRequests = node.countRequests(hasBusyClient ? Set.of() : scannedTables, preparedKeyspaces);
-            long total = nodeRequests.values().stream().mapToLong(Long::longValue).sum();
+            boolean hasBusyClient = !node.listActiveClients(isWaived.negate(), METADATA_MESSAGES)
+                    .isEmpty();
+            Map<String, Long> nodeRequests =
+                    node.countRequests(hasBusyClient ? Set.of() : scannedTables, preparedKeyspaces);
+            long total =
+                    nodeRequests.values().stream().mapToLong(Long::longValue).sum();
             if (total > (senders.isEmpty() ? REQUESTS_PER_MESSAGE * node.countMessages(isWaived) : 0)) {
                 nodeRequests.forEach((table, count) -> requests.merge(table, count, Long::sum));
                 activeSenders.addAll(senders);
@@ -121,7 +123,11 @@ record ClientActivity(
         static NodeInterval of(String address, ClientSample previousSample, NodeSample currentSample) {
             NodeSample before = previousSample.nodes().get(address);
             boolean isRestarted = before != null && before.startMillis() != currentSample.startMillis();
-            return new NodeInterval(address, before == null || isRestarted ? currentSample.withZeroCounters() : before, currentSample, isRestarted);
+            return new NodeInterval(
+                    address,
+                    before == null || isRestarted ? currentSample.withZeroCounters() : before,
+                    currentSample,
+                    isRestarted);
         }
 
         Map<String, Long> countRequests(Set<String> tablesWithOwnReads, Set<String> preparedKeyspaces) {
@@ -155,8 +161,8 @@ record ClientActivity(
             Duration intervalLength = Duration.between(before.taken(), after.taken());
             return after.clients().stream()
                     .filter(client -> !client.isTool() && filter.test(client))
-                    .filter(client ->
-                            client.extraMessagesSince(before.findClient(client.name()), intervalLength) > toleratedMessages)
+                    .filter(client -> client.extraMessagesSince(before.findClient(client.name()), intervalLength)
+                            > toleratedMessages)
                     .map(ConnectedClient::name)
                     .toList();
         }
@@ -175,8 +181,8 @@ record ClientActivity(
         boolean hasLostClient() {
             return before.clients().stream().filter(client -> !client.isTool()).anyMatch(client -> after.findClient(
                             client.name())
-                    .filter(currentClient ->
-                            currentClient.connections() >= client.connections() && currentClient.messages() >= client.messages())
+                    .filter(currentClient -> currentClient.connections() >= client.connections()
+                            && currentClient.messages() >= client.messages())
                     .isEmpty());
         }
     }

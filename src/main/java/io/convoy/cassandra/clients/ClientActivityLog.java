@@ -1,11 +1,11 @@
 package io.convoy.cassandra.clients;
 
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -119,7 +119,8 @@ record ClientActivityLog(
         }
         Map<String, Instant> stillCompared = new TreeMap<>(compared);
         activity.comparedTables().forEach(table -> stillCompared.put(table, sample.taken()));
-        stillCompared.values().removeIf(lastRead -> lastRead.plus(COMPARISON_IDLE_TIMEOUT).isBefore(sample.taken()));
+        stillCompared.values().removeIf(lastRead -> lastRead.plus(COMPARISON_IDLE_TIMEOUT)
+                .isBefore(sample.taken()));
         Optional<Alert> openAlert = raisesAlert && !activity.isQuiet()
                 ? Optional.of(new Alert(
                         alert.map(Alert::since).orElse(latest.taken()),
@@ -151,7 +152,8 @@ record ClientActivityLog(
                 openAlert -> StepObjection.waivable(
                         "client",
                         "requests@" + datacenter + "/" + openAlert.since().truncatedTo(ChronoUnit.MILLIS),
-                        "Requests reached " + datacenter + " after " + DurationText.formatInstant(openAlert.since()) + ": "
+                        "Requests reached " + datacenter + " after " + DurationText.formatInstant(openAlert.since())
+                                + ": "
                                 + ClientMessages.formatRequestCounts(openAlert.requests()) + ". Connected at a sample: "
                                 + listApplications()
                                 + ". Correct the sender, which may be a periodic job, then waive this name; it covers no later request."));
@@ -196,14 +198,15 @@ record ClientActivityLog(
         });
         requests.forEach((table, count) -> rows.add(List.of(table, "", Plurals.format(count, "request"))));
         if (requests.isEmpty()) {
-            rows.add(
-                    List.of("tables of applications", Plurals.format(latest.nodes().size(), "node"), "no request counted"));
+            rows.add(List.of(
+                    "tables of applications", Plurals.format(latest.nodes().size(), "node"), "no request counted"));
         }
         unobserved.addAll(gaps);
         return new Measurement(
                 title,
                 latest.taken(),
-                ClientMessages.MEASUREMENT_METHOD + " The first sample is of " + DurationText.formatInstant(begun) + ".",
+                ClientMessages.MEASUREMENT_METHOD + " The first sample is of " + DurationText.formatInstant(begun)
+                        + ".",
                 List.of("Client or table", "Details", "Observed"),
                 rows,
                 unobserved);

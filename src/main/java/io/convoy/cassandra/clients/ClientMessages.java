@@ -34,7 +34,9 @@ final class ClientMessages {
 
     static String joinFirstItems(Collection<String> items) {
         String firstItems = items.stream().limit(MAX_LISTED_ITEMS).collect(Collectors.joining(", "));
-        return items.size() <= MAX_LISTED_ITEMS ? firstItems : firstItems + " and " + (items.size() - MAX_LISTED_ITEMS) + " more";
+        return items.size() <= MAX_LISTED_ITEMS
+                ? firstItems
+                : firstItems + " and " + (items.size() - MAX_LISTED_ITEMS) + " more";
     }
 
     /** Formats request counts by table, for example {@code shop.orders (12), shop.carts (3)}. */
@@ -48,7 +50,8 @@ final class ClientMessages {
     static Outcome blockOnUnreadNodes(Map<String, String> reasonsByNode) {
         return new Outcome.Blocked(
                 "Convoy cannot tell which clients use " + String.join(", ", reasonsByNode.keySet()) + ": "
-                        + String.join("; ", reasonsByNode.values()) + ". Start the node, or stop its process permanently",
+                        + String.join("; ", reasonsByNode.values())
+                        + ". Start the node, or stop its process permanently",
                 ClientCheckIntervals.POLL_INTERVAL);
     }
 }

@@ -55,9 +55,11 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         return warning;
     }
 
-    private Optional<Outcome> watchDatacenter(NewDatacenterClientTracker tracker, String datacenter, StepContext context) {
+    private Optional<Outcome> watchDatacenter(
+            NewDatacenterClientTracker tracker, String datacenter, StepContext context) {
         Optional<ClientActivityLog> storedLog = tracker.findLog();
-        ClientActivityLog currentLog = storedLog.orElseGet(tracker::findOrCreateLog).clearAlertIfWaived(datacenter, context);
+        ClientActivityLog currentLog =
+                storedLog.orElseGet(tracker::findOrCreateLog).clearAlertIfWaived(datacenter, context);
         boolean isDue = storedLog.isEmpty()
                 || !context.now().isBefore(currentLog.latest().taken().plus(SAMPLE_INTERVAL));
         ClientActivityLog log = isDue ? addSample(currentLog, datacenter, context) : currentLog;

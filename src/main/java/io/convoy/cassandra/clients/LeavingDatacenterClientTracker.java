@@ -40,11 +40,11 @@ final class LeavingDatacenterClientTracker {
      *     datacenter, and has a driver that keeps pools to all nodes. Any other idle client may be a forgotten job
      *     between two executions.
      */
-    List<StepObjection> listConnectedClientObjections(ClientSample sample, ClientActivity activity, boolean allowsIdlePools) {
+    List<StepObjection> listConnectedClientObjections(
+            ClientSample sample, ClientActivity activity, boolean allowsIdlePools) {
         List<ConnectedClient> connectedClients = new ArrayList<>(sample.distinctClients());
         connectedClients.removeIf(ConnectedClient::isTool);
-        Predicate<ConnectedClient> isActive =
-                client -> activity.activeClients().contains(client.name());
+        Predicate<ConnectedClient> isActive = client -> activity.activeClients().contains(client.name());
         Predicate<ConnectedClient> isIdlePool = isActive.negate().and(ConnectedClient::mayUseAllDatacenters);
         if (allowsIdlePools && connectedClients.stream().anyMatch(isIdlePool)) {
             Set<String> clientsInOtherDatacenters = sampler.listClientsOutside(context.cluster(), datacenter).stream()

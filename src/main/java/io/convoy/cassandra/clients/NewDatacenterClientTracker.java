@@ -55,8 +55,8 @@ final class NewDatacenterClientTracker {
                 .map(client -> StepObjection.waivable(
                         "client",
                         client.name(),
-                        log.latest().describeClient(client) + ". " + ClientMessages.advisePinning(client, "its present datacenter")
-                                + "."));
+                        log.latest().describeClient(client) + ". "
+                                + ClientMessages.advisePinning(client, "its present datacenter") + "."));
         return Stream.concat(clients, log.findAlertObjection(datacenter).stream())
                 .toList();
     }

@@ -3,9 +3,9 @@ package io.convoy.cassandra.clients;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.JmxNode;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeLocalTables.RequestKind;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.RequestMetrics;
 import io.convoy.cassandra.model.ClientName;
 import io.convoy.cassandra.model.KnownTools;
@@ -41,9 +41,10 @@ final class NodeClientSampler implements ClientSampler {
     public ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant now) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         Ring ring = Ring.of(clusterConnections);
-        List<String> addresses = ring.peersIn(datacenter).stream().map(Peer::address).toList();
-        NodeResponses<NodeSample> responses =
-                NodeResponses.queryAll(addresses, address -> sampleNode(clusterConnections, address, now), connections.executor());
+        List<String> addresses =
+                ring.peersIn(datacenter).stream().map(Peer::address).toList();
+        NodeResponses<NodeSample> responses = NodeResponses.queryAll(
+                addresses, address -> sampleNode(clusterConnections, address, now), connections.executor());
         Set<String> downNodes = new HashSet<>();
         if (!responses.failures().isEmpty()) {
             List<String> otherAddresses = ring.addresses().stream()
@@ -64,7 +65,10 @@ final class NodeClientSampler implements ClientSampler {
                 .filter(peer -> !peer.datacenter().equals(datacenter))
                 .map(Peer::address)
                 .toList();
-        return NodeResponses.queryAll(otherAddresses, address -> readClients(new NodeLocalTables(clusterConnections.cqlNode(address))), connections.executor())
+        return NodeResponses.queryAll(
+                        otherAddresses,
+                        address -> readClients(new NodeLocalTables(clusterConnections.cqlNode(address))),
+                        connections.executor())
                 .results()
                 .values()
                 .stream()
@@ -75,7 +79,8 @@ final class NodeClientSampler implements ClientSampler {
     @Override
     public Optional<Replication> findReplication(Cluster cluster, String keyspace) {
         return Optional.ofNullable(
-                SchemaReader.readReplications(connections.forCluster(cluster).connectToAnyNode()).get(keyspace));
+                SchemaReader.readReplications(connections.forCluster(cluster).connectToAnyNode())
+                        .get(keyspace));
     }
 
     private NodeSample sampleNode(ClusterConnections clusterConnections, String address, Instant now) {
@@ -127,7 +132,9 @@ final class NodeClientSampler implements ClientSampler {
                         .limit(ConnectedClient.MAX_ADDRESSES)
                         .toList(),
                 clientConnections.size(),
-                clientConnections.stream().mapToLong(NodeLocalTables.ClientRow::requests).sum(),
+                clientConnections.stream()
+                        .mapToLong(NodeLocalTables.ClientRow::requests)
+                        .sum(),
                 tools.isTool(first.username(), first.application()));
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.cassandra.clients;
 
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -57,31 +57,37 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
 
     @Override
     public Outcome advance(ProveNoClients step, StepContext context, StepMemory<Memory> memory) {
-        LeavingDatacenterClientTracker tracker = new LeavingDatacenterClientTracker(sampler, step.datacenter(), context);
+        LeavingDatacenterClientTracker tracker =
+                new LeavingDatacenterClientTracker(sampler, step.datacenter(), context);
         ClientSample sample = tracker.takeSample();
         // A node that gossip reports as down may still serve clients, unless it refuses connections.
         Map<String, String> unreadNodes = new TreeMap<>(sample.unread());
-        unreadNodes.entrySet()
+        unreadNodes
+                .entrySet()
                 .removeIf(node ->
                         sample.down().contains(node.getKey()) && node.getValue().contains("refused"));
         if (!unreadNodes.isEmpty()) {
             return ClientMessages.blockOnUnreadNodes(unreadNodes);
         }
-        Optional<Memory> storedMemory = memory.get().filter(stored -> stored.log().isPresent());
-        ClientActivityLog previousLog = storedMemory.flatMap(Memory::log).orElseGet(() -> ClientActivityLog.startWith(sample));
+        Optional<Memory> storedMemory =
+                memory.get().filter(stored -> stored.log().isPresent());
+        ClientActivityLog previousLog =
+                storedMemory.flatMap(Memory::log).orElseGet(() -> ClientActivityLog.startWith(sample));
         ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.NONE, context);
         ClientActivityLog log = previousLog.addSample(sample, activity, false);
         Optional<Outcome> objectionOutcome = StepObjections.raise(
                 context,
                 "Clients are still connected to " + step.datacenter(),
-                tracker.listConnectedClientObjections(sample, activity, step.allowsIdlePools().orElse(false)),
+                tracker.listConnectedClientObjections(
+                        sample, activity, step.allowsIdlePools().orElse(false)),
                 ClientCheckIntervals.POLL_INTERVAL);
 
         boolean restartsQuietPeriod = objectionOutcome.isPresent()
                 || !activity.isQuiet()
                 || !activity.restartedNodes().isEmpty();
-        Instant quietSince =
-                restartsQuietPeriod ? context.now() : storedMemory.map(Memory::taken).orElse(context.now());
+        Instant quietSince = restartsQuietPeriod
+                ? context.now()
+                : storedMemory.map(Memory::taken).orElse(context.now());
         boolean hasUnknownSender = restartsQuietPeriod
                 ? activity.hasUnknownSender()
                 : storedMemory.flatMap(Memory::hasUnknownSender).orElse(false);
@@ -109,9 +115,13 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     }
 
     private static Outcome awaitQuiet(
-            String datacenter, Duration quietPeriod, ClientActivityLog log, Instant quietSince, boolean hasUnknownSender) {
-        Duration pollDelay =
-                ClientCheckIntervals.pollDelayUntil(quietSince.plus(quietPeriod), log.latest().taken());
+            String datacenter,
+            Duration quietPeriod,
+            ClientActivityLog log,
+            Instant quietSince,
+            boolean hasUnknownSender) {
+        Duration pollDelay = ClientCheckIntervals.pollDelayUntil(
+                quietSince.plus(quietPeriod), log.latest().taken());
         String message = "No request has reached " + datacenter + " since " + DurationText.formatInstant(quietSince)
                 + "; waits for " + DurationText.format(quietPeriod) + " without any";
         return hasUnknownSender
@@ -125,17 +135,20 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                 : Outcome.waiting(message, pollDelay);
     }
 
-    private static Outcome toDoneOutcome(ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
+    private static Outcome toDoneOutcome(
+            ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
         List<String> evidence = new ArrayList<>();
         String nodeCountText = Plurals.format(sample.nodes().size(), "node") + " of " + step.datacenter();
-        evidence.add("From " + DurationText.formatInstant(quietSince) + " to " + DurationText.formatInstant(sample.taken())
-                + " the " + nodeCountText + " counted no request for a table of an application, waived clients aside");
+        evidence.add("From " + DurationText.formatInstant(quietSince) + " to "
+                + DurationText.formatInstant(sample.taken()) + " the " + nodeCountText
+                + " counted no request for a table of an application, waived clients aside");
         if (sample.distinctClients().isEmpty()) {
             evidence.add("No client was connected at the last sample");
         }
         for (ConnectedClient client : sample.distinctClients()) {
             evidence.add(client.name() + " is still connected (" + sample.describeClient(client) + "): "
-                    + explainWhyIgnored(client, context) + ". Check that its contact points are in a datacenter that stays");
+                    + explainWhyIgnored(client, context)
+                    + ". Check that its contact points are in a datacenter that stays");
         }
         sample.unread().keySet().forEach(node -> evidence.add(node + " is down and was not read"));
         return new Outcome.Done(evidence);

@@ -59,8 +59,10 @@ final class ReturnedClientsGuard implements DeletionGuard {
         Map<String, Duration> quietPeriods = findQuietPeriods(step, position);
         if (step instanceof SetReplication change) {
             Optional<Replication> currentReplication = sampler.findReplication(context.cluster(), change.keyspace());
-            quietPeriods.keySet()
-                    .removeIf(datacenter -> currentReplication.map(replication -> replication.replicasIn(datacenter))
+            quietPeriods
+                    .keySet()
+                    .removeIf(datacenter -> currentReplication
+                                    .map(replication -> replication.replicasIn(datacenter))
                                     .orElse(0)
                             == 0);
         }
@@ -85,7 +87,8 @@ final class ReturnedClientsGuard implements DeletionGuard {
         if (storedLog.isEmpty() && !sample.nodes().isEmpty()) {
             context.notes().put(unprovenKey, new LateProof(context.now().plus(quietPeriod)));
         }
-        ClientActivityLog previousLog = storedLog.orElseGet(() -> ClientActivityLog.startWith(sample)).clearAlertIfWaived(datacenter, context);
+        ClientActivityLog previousLog =
+                storedLog.orElseGet(() -> ClientActivityLog.startWith(sample)).clearAlertIfWaived(datacenter, context);
         ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.POSSIBLE, context);
         ClientActivityLog log = previousLog.addSample(sample, activity, true);
         tracker.saveLog(log);
@@ -123,7 +126,8 @@ final class ReturnedClientsGuard implements DeletionGuard {
         Stream<ProveNoClients> proofs =
                 isForward ? position.completedSteps(ProveNoClients.class) : position.undoneSteps(ProveNoClients.class);
         Map<String, Duration> quietPeriods = new TreeMap<>();
-        proofs.filter(proof -> (isForward && step instanceof PointOfNoReturn) || withdrawsReplicas(step, proof.datacenter()))
+        proofs.filter(proof ->
+                        (isForward && step instanceof PointOfNoReturn) || withdrawsReplicas(step, proof.datacenter()))
                 .forEach(proof -> quietPeriods.merge(
                         proof.datacenter(), proof.apart(), BinaryOperator.maxBy(Comparator.naturalOrder())));
         return quietPeriods;

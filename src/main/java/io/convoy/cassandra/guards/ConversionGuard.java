@@ -75,7 +75,8 @@ final class ConversionGuard implements DeletionGuard {
         if (currentReplication == null || !currentReplication.strategy().equals(Replication.SIMPLE)) {
             return Optional.empty();
         }
-        HintLossSnapshot currentSnapshot = clusterAccess.readHintLossSnapshot(context.cluster(), layout.ring().addresses(), context.now());
+        HintLossSnapshot currentSnapshot = clusterAccess.readHintLossSnapshot(
+                context.cluster(), layout.ring().addresses(), context.now());
         if (RepairBaseline.findComplete(context.notes(), repair.keyspace())
                 .filter(currentSnapshot::hasKeptAllHintsSince)
                 .isEmpty()) {
@@ -98,7 +99,8 @@ final class ConversionGuard implements DeletionGuard {
         return Optional.empty();
     }
 
-    private static Measurement toMeasurement(RepairKeyspace repair, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot) {
+    private static Measurement toMeasurement(
+            RepairKeyspace repair, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot) {
         return new Measurement(
                 "Repair before " + repair.keyspace() + " left SimpleStrategy",
                 currentSnapshot.at(),

@@ -85,8 +85,8 @@ final class DatacenterUseGuard implements DeletionGuard {
         List<StepObjection> losses = new ArrayList<>();
         for (String datacenter : leavingDatacenters) {
             listDependentKeyspaces(layout, datacenter, context.cluster())
-                    .filter(keyspace -> !(step instanceof PointOfNoReturn
-                            && isMovedLater(keyspace, datacenter, layout, position)))
+                    .filter(keyspace ->
+                            !(step instanceof PointOfNoReturn && isMovedLater(keyspace, datacenter, layout, position)))
                     .filter(keyspace -> !DatacenterDependencies.isLossAccepted(context.notes(), keyspace, datacenter))
                     .forEach(keyspace -> losses.add(DatacenterDependencies.keyspaceLoss(
                             keyspace,
@@ -110,14 +110,16 @@ final class DatacenterUseGuard implements DeletionGuard {
      * Returns the keyspaces that have replicas in the datacenter. This includes SimpleStrategy keyspaces, which place
      * replicas in every datacenter.
      */
-    private static Stream<String> listDependentKeyspaces(GuardClusterAccess.ReplicaLayout layout, String datacenter, Cluster cluster) {
+    private static Stream<String> listDependentKeyspaces(
+            GuardClusterAccess.ReplicaLayout layout, String datacenter, Cluster cluster) {
         Stream<String> unpinnedKeyspaces = layout.keyspaces().entrySet().stream()
                 .filter(keyspace -> !keyspace.getValue().isPerDatacenter()
                         && !keyspace.getValue().strategy().equals(Replication.LOCAL))
                 .map(Map.Entry::getKey)
                 .filter(keyspace -> !keyspace.startsWith("system_"));
         return Stream.concat(
-                        DatacenterDependencies.listDependentKeyspaces(layout.keyspaces(), datacenter, cluster.movesToKubernetes())
+                        DatacenterDependencies.listDependentKeyspaces(
+                                layout.keyspaces(), datacenter, cluster.movesToKubernetes())
                                 .stream(),
                         unpinnedKeyspaces)
                 .sorted();

@@ -41,7 +41,8 @@ final class HintDeliveryGuard implements DeletionGuard {
 
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
-        String leavingDatacenters = ReplicaRemoval.joinNames(ReplicaRemoval.listPlanned(step, position), ReplicaRemoval::leavingDatacenter);
+        String leavingDatacenters =
+                ReplicaRemoval.joinNames(ReplicaRemoval.listPlanned(step, position), ReplicaRemoval::leavingDatacenter);
         return leavingDatacenters.isEmpty()
                 ? Optional.empty()
                 : Optional.of(StepObjection.loss(
@@ -69,7 +70,8 @@ final class HintDeliveryGuard implements DeletionGuard {
                 .findFirst();
     }
 
-    private Optional<Outcome> checkDatacenter(String datacenter, Ring ring, List<String> downAddresses, StepContext context) {
+    private Optional<Outcome> checkDatacenter(
+            String datacenter, Ring ring, List<String> downAddresses, StepContext context) {
         List<String> liveAddresses = ring.peersIn(datacenter).stream()
                 .map(Peer::address)
                 .filter(address -> !downAddresses.contains(address))
@@ -87,7 +89,8 @@ final class HintDeliveryGuard implements DeletionGuard {
                 .toList();
         if (!nodesWithHints.isEmpty()) {
             return Optional.of(Outcome.waiting(
-                    "No replica is removed while hints for another datacenter wait on " + String.join(", ", nodesWithHints),
+                    "No replica is removed while hints for another datacenter wait on "
+                            + String.join(", ", nodesWithHints),
                     POLL_INTERVAL));
         }
         if (!counters.areAllListed(context.now())) {
@@ -96,12 +99,16 @@ final class HintDeliveryGuard implements DeletionGuard {
                             + DurationText.format(HintCounters.LISTING_DELAY),
                     POLL_INTERVAL));
         }
-        context.notes().putMeasurement("hints/" + datacenter, toMeasurement(datacenter, hints, downAddresses, context.now()));
+        context.notes()
+                .putMeasurement("hints/" + datacenter, toMeasurement(datacenter, hints, downAddresses, context.now()));
         return Optional.empty();
     }
 
     private static Measurement toMeasurement(
-            String datacenter, Map<String, GuardClusterAccess.NodeHints> hints, List<String> downAddresses, Instant now) {
+            String datacenter,
+            Map<String, GuardClusterAccess.NodeHints> hints,
+            List<String> downAddresses,
+            Instant now) {
         return new Measurement(
                 "Hints on " + datacenter + " before it gave up replicas",
                 now,

@@ -4,8 +4,8 @@ import io.convoy.base.RunId;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.marks.HintCounters;
 import io.convoy.cassandra.marks.HintLossSnapshot;
@@ -48,8 +48,15 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
 
     @Inject
     LiveGuardClusterAccess(
-            CassandraConnections connections, VerifyDatacenterHandler comparisonHandler, RepairKeyspaceHandler repairHandler, RunService runs) {
-        this(connections, comparisonHandler, repairHandler, run -> findLastStartedIndex(runs.createReport(run).steps()));
+            CassandraConnections connections,
+            VerifyDatacenterHandler comparisonHandler,
+            RepairKeyspaceHandler repairHandler,
+            RunService runs) {
+        this(
+                connections,
+                comparisonHandler,
+                repairHandler,
+                run -> findLastStartedIndex(runs.createReport(run).steps()));
     }
 
     LiveGuardClusterAccess(
@@ -113,7 +120,8 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     public boolean canMissWritesUndetected(Cluster cluster, String keyspace) {
         CqlNode node = connections.forCluster(cluster).connectToAnyNode();
         return SchemaReader.readKeyspaces(node).stream()
-                .anyMatch(candidate -> candidate.name().equals(keyspace) && SchemaReader.canMissWritesWithoutHints(node, candidate));
+                .anyMatch(candidate ->
+                        candidate.name().equals(keyspace) && SchemaReader.canMissWritesWithoutHints(node, candidate));
     }
 
     @Override

@@ -31,7 +31,9 @@ final class ProofLog {
                                 List.of("keyspace", "checked", "proof"),
                                 context.notes().findAll(prefix, Entry.class).stream()
                                         .map(entry -> List.of(
-                                                entry.keyspace(), DurationText.formatInstant(entry.checked()), entry.proof()))
+                                                entry.keyspace(),
+                                                DurationText.formatInstant(entry.checked()),
+                                                entry.proof()))
                                         .toList(),
                                 List.of(
                                         HINT_ASSUMPTION,

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.guards;
 
 import io.convoy.base.DurationText;
-import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -54,7 +54,9 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         return removals.isEmpty()
                 ? Optional.empty()
                 : Optional.of(DatacenterDependencies.keyspaceLoss(
-                        keyspaces, leavingDatacenters, "Writes to " + keyspaces + " that only " + leavingDatacenters + " has."));
+                        keyspaces,
+                        leavingDatacenters,
+                        "Writes to " + keyspaces + " that only " + leavingDatacenters + " has."));
     }
 
     @Override
@@ -75,7 +77,10 @@ final class ReplicaComparisonGuard implements DeletionGuard {
     }
 
     private Optional<Outcome> checkRemoval(
-            ReplicaRemoval removal, GuardClusterAccess.ReplicaLayout layout, List<Peer> downNodes, StepContext context) {
+            ReplicaRemoval removal,
+            GuardClusterAccess.ReplicaLayout layout,
+            List<Peer> downNodes,
+            StepContext context) {
         if (layout.countReplicas(removal.keyspace(), removal.remainingDatacenter()) == 0
                 || !layout.hasNodes(removal.remainingDatacenter())) {
             return raiseObjection(
@@ -87,7 +92,10 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 .filter(node -> node.datacenter().equals(removal.remainingDatacenter()))
                 .toList();
         if (!downRemainingNodes.isEmpty()) {
-            return raiseObjection(removal, context, "Nodes that stay are down. Start or replace " + listAddresses(downRemainingNodes));
+            return raiseObjection(
+                    removal,
+                    context,
+                    "Nodes that stay are down. Start or replace " + listAddresses(downRemainingNodes));
         }
         Optional<Outcome> downNodeObjection = StepObjections.raise(
                 context,
@@ -101,18 +109,23 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             ProofLog.recordProof(
                     context,
                     removal,
-                    "None: every node of " + removal.leavingDatacenter() + " was down, and an operator accepted their loss");
+                    "None: every node of " + removal.leavingDatacenter()
+                            + " was down, and an operator accepted their loss");
             return Optional.empty();
         }
         Optional<HintLossSnapshot> baseline = findBaseline(removal, downNodes, context);
         HintLossSnapshot currentSnapshot = readCurrentSnapshot(layout.ring(), downNodes, context);
-        boolean hasMissingHints =
-                baseline.filter(snapshot -> hasMissingHints(removal, snapshot, currentSnapshot, downNodes)).isPresent();
-        if (baseline.isPresent() && !hasMissingHints && isComparisonValid(removal, baseline.get(), currentSnapshot, context)) {
+        boolean hasMissingHints = baseline.filter(
+                        snapshot -> hasMissingHints(removal, snapshot, currentSnapshot, downNodes))
+                .isPresent();
+        if (baseline.isPresent()
+                && !hasMissingHints
+                && isComparisonValid(removal, baseline.get(), currentSnapshot, context)) {
             ProofLog.recordProof(
                     context,
                     removal,
-                    "The comparison of " + DurationText.formatInstant(baseline.get().at()) + " still holds by the marks"
+                    "The comparison of "
+                            + DurationText.formatInstant(baseline.get().at()) + " still holds by the marks"
                             + (downNodes.isEmpty() ? "" : " of all nodes but " + listAddresses(downNodes)));
             return Optional.empty();
         }
@@ -130,11 +143,13 @@ final class ReplicaComparisonGuard implements DeletionGuard {
      * Returns whether the leaving datacenter has more undelivered hints than at the comparison. The count is ignored
      * while a node is down, because hints for that node stay undelivered too.
      */
-    private static boolean hasMissingHints(ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, List<Peer> downNodes) {
+    private static boolean hasMissingHints(
+            ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, List<Peer> downNodes) {
         return downNodes.isEmpty() && currentSnapshot.hasMoreUndeliveredHints(baseline, removal.leavingDatacenter());
     }
 
-    private boolean isComparisonValid(ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, StepContext context) {
+    private boolean isComparisonValid(
+            ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, StepContext context) {
         return currentSnapshot.hasKeptAllHintsSince(baseline)
                 && (currentSnapshot.hasNoWritesSince(baseline, removal.leavingDatacenter(), removal.keyspace())
                         || !clusterAccess.canMissWritesUndetected(context.cluster(), removal.keyspace()));
@@ -160,8 +175,9 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         HintLossSnapshot currentSnapshot = readCurrentSnapshot(ring, downNodes, context);
         boolean isCurrent = findBaseline(removal, downNodes, context)
                 .filter(baseline -> !hasMissingHints(removal, baseline, currentSnapshot, downNodes))
-                .filter(baseline -> currentSnapshot.hasNoWritesSince(baseline, removal.leavingDatacenter(), removal.keyspace())
-                        || isComparisonValid(removal, baseline, currentSnapshot, context))
+                .filter(baseline ->
+                        currentSnapshot.hasNoWritesSince(baseline, removal.leavingDatacenter(), removal.keyspace())
+                                || isComparisonValid(removal, baseline, currentSnapshot, context))
                 .isPresent();
         if (!isCurrent) {
             return Optional.of(Outcome.waiting(
@@ -175,7 +191,9 @@ final class ReplicaComparisonGuard implements DeletionGuard {
     }
 
     private Optional<HintLossSnapshot> findBaseline(ReplicaRemoval removal, List<Peer> downNodes, StepContext context) {
-        return baselines.findOldestBaseline(context.cluster().name(), removal.initialComparison().datacenter(), Set.of(removal.keyspace()))
+        return baselines
+                .findOldestBaseline(
+                        context.cluster().name(), removal.initialComparison().datacenter(), Set.of(removal.keyspace()))
                 .map(snapshot -> withoutNodes(snapshot, downNodes));
     }
 
@@ -184,7 +202,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 .filter(node -> !downNodes.contains(node))
                 .map(Peer::address)
                 .toList();
-        return withoutNodes(clusterAccess.readHintLossSnapshot(context.cluster(), liveAddresses, context.now()), downNodes);
+        return withoutNodes(
+                clusterAccess.readHintLossSnapshot(context.cluster(), liveAddresses, context.now()), downNodes);
     }
 
     private static HintLossSnapshot withoutNodes(HintLossSnapshot snapshot, List<Peer> nodes) {
@@ -196,7 +215,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
     private static Optional<Outcome> raiseObjection(ReplicaRemoval removal, StepContext context, String reason) {
         return StepObjections.raise(
                 context,
-                "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leavingDatacenter() + ". " + reason,
+                "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leavingDatacenter() + ". "
+                        + reason,
                 List.of(removal.describeLoss("No valid comparison shows that there are none.")),
                 POLL_INTERVAL);
     }

@@ -28,7 +28,12 @@ import java.util.stream.Collectors;
  * @param replicasLeft the number of replicas in the leaving datacenter after the step
  * @param initialComparison the plan's first comparison of the keyspace
  */
-record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainingDatacenter, int replicasLeft, VerifyDatacenter initialComparison) {
+record ReplicaRemoval(
+        String keyspace,
+        String leavingDatacenter,
+        String remainingDatacenter,
+        int replicasLeft,
+        VerifyDatacenter initialComparison) {
 
     /** Lists the removals of a step according to the plan alone, without reading the cluster. */
     static List<ReplicaRemoval> listPlanned(Step step, Position position) {
@@ -37,7 +42,9 @@ record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainin
                 step instanceof SetReplication || step instanceof DetachCluster || step instanceof DeleteCluster;
         if (!changesReplicas
                 || (!isRollback
-                        && position.completedSteps(PointOfNoReturn.class).findAny().isEmpty())) {
+                        && position.completedSteps(PointOfNoReturn.class)
+                                .findAny()
+                                .isEmpty())) {
             return List.of();
         }
         List<ReplicaRemoval> removals = new ArrayList<>();
@@ -48,9 +55,14 @@ record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainin
             String remainingDatacenter = isRollback ? initialComparison.source() : initialComparison.datacenter();
             for (String keyspace : initialComparison.keyspaces()) {
                 findReplicasLeft(step, keyspace, leavingDatacenter)
-                        .filter(remainingReplicas -> remainingReplicas < PlanQueries.maxReplicationFactor(position.plan(), keyspace, leavingDatacenter))
-                        .ifPresent(
-                                remainingReplicas -> removals.add(new ReplicaRemoval(keyspace, leavingDatacenter, remainingDatacenter, remainingReplicas, initialComparison)));
+                        .filter(remainingReplicas -> remainingReplicas
+                                < PlanQueries.maxReplicationFactor(position.plan(), keyspace, leavingDatacenter))
+                        .ifPresent(remainingReplicas -> removals.add(new ReplicaRemoval(
+                                keyspace,
+                                leavingDatacenter,
+                                remainingDatacenter,
+                                remainingReplicas,
+                                initialComparison)));
             }
         }
         return removals;
@@ -78,12 +90,15 @@ record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainin
      * Lists the removals that have not happened yet and that need a proof. A rollback needs none for a datacenter that
      * was never verified: it differs from its source anyway, and no client was directed there.
      */
-    static List<ReplicaRemoval> listPending(Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
-        int furthestStep =
-                position.direction() == Direction.BACK ? clusterAccess.findFurthestStep(context.run()) : position.step();
+    static List<ReplicaRemoval> listPending(
+            Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
+        int furthestStep = position.direction() == Direction.BACK
+                ? clusterAccess.findFurthestStep(context.run())
+                : position.step();
         List<ReplicaRemoval> plannedRemovals = listPlanned(step, position).stream()
                 .filter(removal -> removal.wasOpenedToClients(position.plan(), furthestStep))
-                .filter(removal -> !DatacenterDependencies.isLossAccepted(context.notes(), removal.keyspace, removal.leavingDatacenter))
+                .filter(removal -> !DatacenterDependencies.isLossAccepted(
+                        context.notes(), removal.keyspace, removal.leavingDatacenter))
                 .toList();
         if (plannedRemovals.isEmpty() || BegunDeletion.exists(context.notes(), context.step())) {
             return List.of();
@@ -91,14 +106,15 @@ record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainin
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
         return plannedRemovals.stream()
                 .filter(removal -> layout.hasNodes(removal.leavingDatacenter))
-                .filter(removal -> layout.countReplicas(removal.keyspace, removal.leavingDatacenter) > removal.replicasLeft)
+                .filter(removal ->
+                        layout.countReplicas(removal.keyspace, removal.leavingDatacenter) > removal.replicasLeft)
                 .toList();
     }
 
     private boolean wasOpenedToClients(ChangePlan plan, int furthestStep) {
         return PlanQueries.findStepsFrom(plan, furthestStep, VerifyDatacenter.class)
-                .noneMatch(comparison ->
-                        isInitialComparison(comparison) && comparison.datacenter().equals(initialComparison.datacenter()));
+                .noneMatch(comparison -> isInitialComparison(comparison)
+                        && comparison.datacenter().equals(initialComparison.datacenter()));
     }
 
     /** Joins the distinct values of one property of the removals with {@code +}, for use in the name of a loss. */
@@ -119,7 +135,8 @@ record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainin
         return DatacenterDependencies.keyspaceLoss(
                 keyspace,
                 leavingDatacenter,
-                "Writes to " + keyspace + " that " + leavingDatacenter + " has and " + remainingDatacenter + " lacks. " + reason);
+                "Writes to " + keyspace + " that " + leavingDatacenter + " has and " + remainingDatacenter + " lacks. "
+                        + reason);
     }
 
     /**
@@ -128,6 +145,10 @@ record ReplicaRemoval(String keyspace, String leavingDatacenter, String remainin
      */
     VerifyDatacenter toComparison(boolean isFull) {
         return new VerifyDatacenter(
-                initialComparison.datacenter(), initialComparison.source(), List.of(keyspace), initialComparison.percent(), Optional.of(!isFull));
+                initialComparison.datacenter(),
+                initialComparison.source(),
+                List.of(keyspace),
+                initialComparison.percent(),
+                Optional.of(!isFull));
     }
 }

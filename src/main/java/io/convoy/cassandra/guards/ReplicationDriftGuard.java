@@ -50,10 +50,12 @@ final class ReplicationDriftGuard implements DeletionGuard {
         SetReplication change = (SetReplication) step;
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
         return Optional.ofNullable(layout.keyspaces().get(change.keyspace()))
-                .filter(currentReplication -> isUnplannedReplication(change, currentReplication, layout, position.plan()))
+                .filter(currentReplication ->
+                        isUnplannedReplication(change, currentReplication, layout, position.plan()))
                 .flatMap(currentReplication -> StepObjections.raise(
                         context,
-                        "Keyspace " + change.keyspace() + " is replicated as " + currentReplication + ". Changing it to "
+                        "Keyspace " + change.keyspace() + " is replicated as " + currentReplication
+                                + ". Changing it to "
                                 + change.replication()
                                 + " now would remove replicas that the plan has not compared. Repair the keyspace and make the change by hand",
                         List.of(describeLoss(change)),
@@ -61,12 +63,16 @@ final class ReplicationDriftGuard implements DeletionGuard {
     }
 
     private static boolean isUnplannedReplication(
-            SetReplication change, Replication currentReplication, GuardClusterAccess.ReplicaLayout layout, ChangePlan plan) {
+            SetReplication change,
+            Replication currentReplication,
+            GuardClusterAccess.ReplicaLayout layout,
+            ChangePlan plan) {
         if (!currentReplication.strategy().equals(change.replication().strategy())) {
             return PlanQueries.listNewDatacenters(plan).stream().anyMatch(layout::hasNodes);
         }
-        boolean matchesPlanFacts =
-                currentReplication.toString().equals(PlanFacts.extractReplications(plan.facts()).get(change.keyspace()));
+        boolean matchesPlanFacts = currentReplication
+                .toString()
+                .equals(PlanFacts.extractReplications(plan.facts()).get(change.keyspace()));
         return !matchesPlanFacts
                 && currentReplication.factors().keySet().stream()
                         .filter(layout::hasNodes)

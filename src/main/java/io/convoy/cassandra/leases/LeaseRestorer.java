@@ -38,7 +38,10 @@ public abstract class LeaseRestorer implements LeaseKind<List<Lease>> {
 
     @Override
     public List<Held<List<Lease>>> read(ClusterName cluster) {
-        return selectOwnLeases(leases.listLeases(cluster)).stream().collect(Collectors.groupingBy(Lease::run)).entrySet().stream()
+        return selectOwnLeases(leases.listLeases(cluster)).stream()
+                .collect(Collectors.groupingBy(Lease::run))
+                .entrySet()
+                .stream()
                 .map(runLeases -> new Held<>(Optional.of(runLeases.getKey()), description, runLeases.getValue()))
                 .toList();
     }

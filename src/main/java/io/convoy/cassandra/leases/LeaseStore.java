@@ -79,7 +79,8 @@ class LeaseStore implements PanacheRepositoryBase<LeaseRow, LeaseRow.Key>, Lease
                     Map.of(
                             "settings",
                             leases.stream()
-                                    .map(lease -> lease.location() + " " + lease.setting() + " was " + lease.originalValue())
+                                    .map(lease ->
+                                            lease.location() + " " + lease.setting() + " was " + lease.originalValue())
                                     .toList()));
         }
     }

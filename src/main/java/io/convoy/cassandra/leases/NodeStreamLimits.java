@@ -23,7 +23,8 @@ final class NodeStreamLimits {
     static final List<String> INTER_DC_ATTRIBUTES =
             List.of("InterDCStreamThroughputMebibytesPerSec", "EntireSSTableInterDCStreamThroughputMebibytesPerSec");
 
-    private static final ObjectName STORAGE_SERVICE = StorageService.toObjectName("org.apache.cassandra.db:type=StorageService");
+    private static final ObjectName STORAGE_SERVICE =
+            StorageService.toObjectName("org.apache.cassandra.db:type=StorageService");
 
     private static final double MEBIBYTES_PER_MEGABIT = 1_000_000.0 / 8 / 1024 / 1024;
 
@@ -36,7 +37,8 @@ final class NodeStreamLimits {
     Map<String, Double> readLimits() {
         return node.call(beans -> {
             Map<String, Double> limits = new TreeMap<>();
-            for (String name : Stream.concat(GENERAL_ATTRIBUTES.stream(), INTER_DC_ATTRIBUTES.stream()).toList()) {
+            for (String name : Stream.concat(GENERAL_ATTRIBUTES.stream(), INTER_DC_ATTRIBUTES.stream())
+                    .toList()) {
                 limits.put(name, ((Number) beans.getAttribute(STORAGE_SERVICE, name + "AsDouble")).doubleValue());
             }
             return limits;

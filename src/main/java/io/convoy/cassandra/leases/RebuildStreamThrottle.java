@@ -57,7 +57,11 @@ public class RebuildStreamThrottle extends LeaseRestorer {
      * restarted node reverts to its configured limits.
      */
     public void applyLimits(
-            Cluster cluster, RunId run, Collection<String> nodes, Optional<Long> bytesPerSecond, AdaptiveConcurrencyLimit concurrencyLimit) {
+            Cluster cluster,
+            RunId run,
+            Collection<String> nodes,
+            Optional<Long> bytesPerSecond,
+            AdaptiveConcurrencyLimit concurrencyLimit) {
         long now = System.nanoTime();
         Long lastCheck = lastCheckNanos.get(cluster.name());
         if (lastCheck != null && now - lastCheck < CHECK_INTERVAL_NANOS) {
@@ -70,20 +74,32 @@ public class RebuildStreamThrottle extends LeaseRestorer {
             ClusterConnections clusterConnections = connections.forCluster(cluster);
             NodeResponses.queryAll(
                     nodes,
-                    node -> applyNodeLimits(clusterConnections, cluster.name(), run, node, leasesByNode.getOrDefault(node, List.of()), rateTarget),
+                    node -> applyNodeLimits(
+                            clusterConnections,
+                            cluster.name(),
+                            run,
+                            node,
+                            leasesByNode.getOrDefault(node, List.of()),
+                            rateTarget),
                     connections.executor());
         }
     }
 
     private int applyNodeLimits(
-            ClusterConnections clusterConnections, ClusterName cluster, RunId run, String node, List<Lease> heldLeases, StreamRateTarget rateTarget) {
+            ClusterConnections clusterConnections,
+            ClusterName cluster,
+            RunId run,
+            String node,
+            List<Lease> heldLeases,
+            StreamRateTarget rateTarget) {
         NodeStreamLimits limits = new NodeStreamLimits(clusterConnections.jmxNode(node));
         Map<String, Double> currentLimits = limits.readLimits();
         Map<String, Double> originalLimits = new HashMap<>(currentLimits);
         heldLeases.forEach(lease -> originalLimits.put(lease.setting(), Double.valueOf(lease.originalValue())));
         Map<String, Double> targetLimits = rateTarget.computeLimits(originalLimits);
         Map<String, Double> changes = new HashMap<>(targetLimits);
-        changes.entrySet().removeIf(limit -> isSame(limit.getValue(), currentLimits.getOrDefault(limit.getKey(), -1.0)));
+        changes.entrySet()
+                .removeIf(limit -> isSame(limit.getValue(), currentLimits.getOrDefault(limit.getKey(), -1.0)));
         if (!changes.isEmpty()) {
             // The leases are kept until the step ends, because client latency may rise again at any time.
             leases.acquireLeases(cluster, createMissingLeases(run, node, originalLimits, targetLimits, heldLeases));
@@ -93,8 +109,13 @@ public class RebuildStreamThrottle extends LeaseRestorer {
     }
 
     private static List<Lease> createMissingLeases(
-            RunId run, String node, Map<String, Double> originalLimits, Map<String, Double> targetLimits, List<Lease> heldLeases) {
-        Set<String> leasedSettings = heldLeases.stream().map(Lease::setting).collect(Collectors.toCollection(HashSet::new));
+            RunId run,
+            String node,
+            Map<String, Double> originalLimits,
+            Map<String, Double> targetLimits,
+            List<Lease> heldLeases) {
+        Set<String> leasedSettings =
+                heldLeases.stream().map(Lease::setting).collect(Collectors.toCollection(HashSet::new));
         List<Lease> newLeases = new ArrayList<>();
         originalLimits.forEach((setting, original) -> {
             if (!leasedSettings.contains(setting) && !isSame(original, targetLimits.getOrDefault(setting, original))) {
@@ -122,8 +143,9 @@ public class RebuildStreamThrottle extends LeaseRestorer {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         Set<String> members = Set.copyOf(Ring.of(clusterConnections).addresses());
         Map<String, List<Lease>> leasesByNode = groupByNode(heldLeases);
-        List<Lease> leasesOfRemovedNodes =
-                heldLeases.stream().filter(lease -> !members.contains(lease.location())).toList();
+        List<Lease> leasesOfRemovedNodes = heldLeases.stream()
+                .filter(lease -> !members.contains(lease.location()))
+                .toList();
         if (!leasesOfRemovedNodes.isEmpty()) {
             leases.releaseLeases(cluster.name(), leasesOfRemovedNodes);
         }

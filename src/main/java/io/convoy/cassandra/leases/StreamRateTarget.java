@@ -20,7 +20,9 @@ record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
     private static final double DEFAULT_MEBIBYTES = 24;
 
     static StreamRateTarget of(Optional<Long> bytesPerSecond, AdaptiveConcurrencyLimit concurrencyLimit) {
-        double share = concurrencyLimit.concurrency() >= FULL_RATE_CONCURRENCY ? 1 : concurrencyLimit.concurrency() >= HALF_RATE_CONCURRENCY ? 0.5 : 0.25;
+        double share = concurrencyLimit.concurrency() >= FULL_RATE_CONCURRENCY
+                ? 1
+                : concurrencyLimit.concurrency() >= HALF_RATE_CONCURRENCY ? 0.5 : 0.25;
         return new StreamRateTarget(bytesPerSecond.map(bytes -> Math.max(1, bytes >> 20)), share);
     }
 
@@ -31,9 +33,11 @@ record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
     /** Returns the stream limits that a node should have, given its original limits. */
     Map<String, Double> computeLimits(Map<String, Double> originalLimits) {
         Map<String, Double> limits = new HashMap<>(originalLimits);
-        NodeStreamLimits.INTER_DC_ATTRIBUTES.forEach(name -> limits.computeIfPresent(name, (key, original) -> computeInterDcLimit(original)));
-        plannedMebibytes.ifPresent(fullRate -> NodeStreamLimits.GENERAL_ATTRIBUTES.forEach(name -> limits.computeIfPresent(
-                name, (key, original) -> original == 0 ? 0 : Math.max(original, fullRate.doubleValue()))));
+        NodeStreamLimits.INTER_DC_ATTRIBUTES.forEach(
+                name -> limits.computeIfPresent(name, (key, original) -> computeInterDcLimit(original)));
+        plannedMebibytes.ifPresent(
+                fullRate -> NodeStreamLimits.GENERAL_ATTRIBUTES.forEach(name -> limits.computeIfPresent(
+                        name, (key, original) -> original == 0 ? 0 : Math.max(original, fullRate.doubleValue()))));
         return limits;
     }
 

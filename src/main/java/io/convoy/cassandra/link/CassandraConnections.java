@@ -2,8 +2,8 @@ package io.convoy.cassandra.link;
 
 import io.convoy.base.ClusterName;
 import io.convoy.cassandra.access.JumpCommand;
-import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.access.NodeConnectionSettings;
+import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.discovery.CredentialsPolicy;
@@ -78,7 +78,8 @@ public final class CassandraConnections implements AutoCloseable {
      * @throws UnreachableException if the connection fails before that is known
      */
     public boolean requiresLogin(Cluster cluster, Endpoint node) {
-        return sessions.requiresLogin(requireAllowedRoute(createConnectionSettings(cluster).createCqlSockets(node)));
+        return sessions.requiresLogin(
+                requireAllowedRoute(createConnectionSettings(cluster).createCqlSockets(node)));
     }
 
     public CassandraLogins logins() {
@@ -107,8 +108,10 @@ public final class CassandraConnections implements AutoCloseable {
         NodeConnectionSettings settings = createConnectionSettings(cluster);
         return new ClusterConnections(
                 cluster,
-                endpoint -> sessions.openNode(requireAllowedRoute(settings.createCqlSockets(endpoint)), loginCandidates.apply(cluster)),
-                address -> new JmxNode(createJmxTarget(cluster, address, settings.createJmxSockets(address)), executor, timeouts),
+                endpoint -> sessions.openNode(
+                        requireAllowedRoute(settings.createCqlSockets(endpoint)), loginCandidates.apply(cluster)),
+                address -> new JmxNode(
+                        createJmxTarget(cluster, address, settings.createJmxSockets(address)), executor, timeouts),
                 () -> logins.platforms().listEndpoints(cluster));
     }
 
@@ -125,8 +128,8 @@ public final class CassandraConnections implements AutoCloseable {
     }
 
     private JmxNode.JmxTarget createJmxTarget(Cluster cluster, String address, NodeSockets sockets) {
-        Optional<Login> login =
-                logins.findJmxLogin(cluster).filter(ignored -> findRouteViolation(sockets).isEmpty());
+        Optional<Login> login = logins.findJmxLogin(cluster)
+                .filter(ignored -> findRouteViolation(sockets).isEmpty());
         return new JmxNode.JmxTarget(address, sockets, login);
     }
 

@@ -36,7 +36,11 @@ public final class CassandraLogins {
      *     only then, because an import alone can name any address
      * @param platforms supplies the logins of clusters whose inventory has none
      */
-    public CassandraLogins(CredentialResolver credentials, OwnRole ownRole, Predicate<ClusterName> wasEverApproved, PlatformDirectories platforms) {
+    public CassandraLogins(
+            CredentialResolver credentials,
+            OwnRole ownRole,
+            Predicate<ClusterName> wasEverApproved,
+            PlatformDirectories platforms) {
         this.credentials = credentials;
         this.ownRole = ownRole;
         this.wasEverApproved = wasEverApproved;
@@ -53,8 +57,9 @@ public final class CassandraLogins {
 
     List<Login> listCqlLogins(Cluster cluster) {
         Stream<Login> ownLogin = wasEverApproved.test(cluster.name()) ? findOwnLogin().stream() : Stream.empty();
-        List<Login> logins =
-                Stream.concat(ownLogin, findCustomerLogin(cluster).stream()).distinct().toList();
+        List<Login> logins = Stream.concat(ownLogin, findCustomerLogin(cluster).stream())
+                .distinct()
+                .toList();
         return logins.isEmpty() ? List.of(ANONYMOUS) : logins;
     }
 

@@ -25,7 +25,8 @@ final class ClientLatencyMonitor {
      * Samples all nodes in parallel, at most every two seconds, and returns the adjusted limit. Nodes that do not
      * respond are ignored.
      */
-    synchronized AdaptiveConcurrencyLimit updateConcurrencyLimit(Collection<String> nodes, Function<String, StorageService> storageServices, Executor executor) {
+    synchronized AdaptiveConcurrencyLimit updateConcurrencyLimit(
+            Collection<String> nodes, Function<String, StorageService> storageServices, Executor executor) {
         if (System.nanoTime() - sampledAtNanos < SAMPLE_INTERVAL_NANOS) {
             return concurrencyLimit;
         }
@@ -38,7 +39,8 @@ final class ClientLatencyMonitor {
         RequestTotals recentTotals = currentTotals.entrySet().stream()
                 .map(node -> node.getValue().increaseSince(previousTotals.getOrDefault(node.getKey(), node.getValue())))
                 .reduce(RequestTotals.NONE, RequestTotals::plus);
-        concurrencyLimit = concurrencyLimit.adjustToLatency(currentTotals.values().stream().reduce(RequestTotals.NONE, RequestTotals::plus), recentTotals);
+        concurrencyLimit = concurrencyLimit.adjustToLatency(
+                currentTotals.values().stream().reduce(RequestTotals.NONE, RequestTotals::plus), recentTotals);
         previousTotals.clear();
         previousTotals.putAll(currentTotals);
         sampledAtNanos = System.nanoTime();

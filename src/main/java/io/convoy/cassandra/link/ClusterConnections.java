@@ -107,7 +107,8 @@ public final class ClusterConnections implements AutoCloseable {
      * Returns the consistency levels that clients use on these nodes. Rates are known only from the second sample on.
      */
     public ClientConsistencyUsage sampleClientUsage(Collection<String> nodes, Executor executor) {
-        return requestSampler.sampleIfDue(nodes, node -> RequestMetrics.readCounts(jmxNode(node), new NodeLocalTables(cqlNode(node))), executor);
+        return requestSampler.sampleIfDue(
+                nodes, node -> RequestMetrics.readCounts(jmxNode(node), new NodeLocalTables(cqlNode(node))), executor);
     }
 
     public StorageService storageService(String address) {

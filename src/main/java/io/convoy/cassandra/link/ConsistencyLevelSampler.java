@@ -29,7 +29,8 @@ final class ConsistencyLevelSampler {
         long intervalNanos = isComparable(nodes) ? LONG_INTERVAL_NANOS : SHORT_INTERVAL_NANOS;
         if (lastSample == null || System.nanoTime() - lastSample.takenAtNanos() >= intervalNanos) {
             previousSample = lastSample;
-            latestSample = new Sample(NodeResponses.queryAll(nodes, readCounts, executor).results(), System.nanoTime());
+            latestSample = new Sample(
+                    NodeResponses.queryAll(nodes, readCounts, executor).results(), System.nanoTime());
         }
         return compareSamples();
     }
@@ -55,6 +56,7 @@ final class ConsistencyLevelSampler {
         }
         return older == null
                 ? new ClientConsistencyUsage(Duration.ZERO, Map.of(), newer.counts())
-                : ClientConsistencyUsage.between(older.counts(), newer.counts(), Duration.ofNanos(newer.takenAtNanos() - older.takenAtNanos()));
+                : ClientConsistencyUsage.between(
+                        older.counts(), newer.counts(), Duration.ofNanos(newer.takenAtNanos() - older.takenAtNanos()));
     }
 }

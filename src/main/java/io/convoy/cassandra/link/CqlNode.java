@@ -30,7 +30,12 @@ public final class CqlNode {
      *
      * @param sessionOpener opens another session to the same node with a different login
      */
-    CqlNode(Endpoint endpoint, Login login, CqlSession session, Timeouts timeouts, Function<Login, CqlNode> sessionOpener) {
+    CqlNode(
+            Endpoint endpoint,
+            Login login,
+            CqlSession session,
+            Timeouts timeouts,
+            Function<Login, CqlNode> sessionOpener) {
         this.endpoint = endpoint;
         this.login = login;
         this.session = session;

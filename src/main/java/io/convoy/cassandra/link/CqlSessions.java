@@ -87,10 +87,12 @@ final class CqlSessions implements AutoCloseable {
         }
     }
 
-    private static UnreachableException toUnreachableException(NodeSockets sockets, Optional<Login> login, Throwable cause) {
+    private static UnreachableException toUnreachableException(
+            NodeSockets sockets, Optional<Login> login, Throwable cause) {
         return new UnreachableException(
                 sockets.listener() + login.map(user -> " as " + user).orElse("") + ": "
-                        + ConnectionDiagnosis.explainFailure(cause, sockets).orElseGet(() -> UnreachableException.rootCauseMessage(cause)));
+                        + ConnectionDiagnosis.explainFailure(cause, sockets)
+                                .orElseGet(() -> UnreachableException.rootCauseMessage(cause)));
     }
 
     private CqlSession openSession(NodeSockets sockets, Optional<Login> login) {
@@ -104,7 +106,8 @@ final class CqlSessions implements AutoCloseable {
         login.ifPresent(user -> builder.withAuthCredentials(user.user(), user.password()));
         var sessionFuture = builder.buildAsync().toCompletableFuture();
         try {
-            return sessionFuture.get(timeouts.connect().plus(timeouts.response()).toMillis(), TimeUnit.MILLISECONDS);
+            return sessionFuture.get(
+                    timeouts.connect().plus(timeouts.response()).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             var unused = sessionFuture.thenAccept(CqlSession::closeAsync);
             throw toUnreachableException(

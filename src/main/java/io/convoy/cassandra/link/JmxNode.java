@@ -5,8 +5,8 @@ import io.convoy.cassandra.access.ConnectionDiagnosis;
 import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
-import io.convoy.jmx.UntrustedJmx;
 import io.convoy.jmx.HostSockets;
+import io.convoy.jmx.UntrustedJmx;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -119,7 +119,8 @@ public final class JmxNode implements AutoCloseable {
      */
     <T> Future<T> startOperationForResult(JmxCall<T> jmxCall) {
         return executor.submit(() -> UntrustedJmx.callFiltered(() -> {
-            try (JMXConnector dedicatedConnector = openConnector(target.sockets().withLongTimeout())) {
+            try (JMXConnector dedicatedConnector =
+                    openConnector(target.sockets().withLongTimeout())) {
                 return jmxCall.invoke(dedicatedConnector.getMBeanServerConnection());
             }
         }));
@@ -168,7 +169,8 @@ public final class JmxNode implements AutoCloseable {
             return new NodeRefusedException(address(), cause.toString(), e);
         }
         return new UnreachableException("JMX of " + address() + ": "
-                + ConnectionDiagnosis.explainFailure(e, target.sockets()).orElseGet(() -> UnreachableException.rootCauseMessage(e)));
+                + ConnectionDiagnosis.explainFailure(e, target.sockets())
+                        .orElseGet(() -> UnreachableException.rootCauseMessage(e)));
     }
 
     @Override

@@ -12,7 +12,8 @@ import java.time.Instant;
  *     a source is down
  * @param cause the cause of the last failure
  */
-public record NodeBackoff(int failures,@JsonProperty("again")  Instant retryAt, String cause) {
+public record NodeBackoff(
+        int failures, @JsonProperty("again") Instant retryAt, String cause) {
 
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(2);
     private static final int MAX_DOUBLINGS = 5;

@@ -161,7 +161,8 @@ public final class NodeLocalTables {
     }
 
     /** A client connection, as one row of {@code system_views.clients} describes it. */
-    public record ClientRow(String address, int port, String username, String driver, long requests, String application) {
+    public record ClientRow(
+            String address, int port, String username, String driver, long requests, String application) {
 
         static ClientRow of(Row row) {
             // Cassandra 4.0 has no client_options column.

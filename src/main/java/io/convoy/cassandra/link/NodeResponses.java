@@ -23,7 +23,8 @@ public record NodeResponses<T>(Map<String, T> results, Map<String, String> failu
     }
 
     /** Runs the query on all nodes in parallel, and returns when each has responded, failed or timed out. */
-    public static <T> NodeResponses<T> queryAll(Collection<String> addresses, Function<String, T> query, Executor executor) {
+    public static <T> NodeResponses<T> queryAll(
+            Collection<String> addresses, Function<String, T> query, Executor executor) {
         Map<String, CompletableFuture<T>> futures = new LinkedHashMap<>();
         addresses.forEach(
                 address -> futures.put(address, CompletableFuture.supplyAsync(() -> query.apply(address), executor)));

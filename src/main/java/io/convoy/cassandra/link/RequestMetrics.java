@@ -54,7 +54,8 @@ public final class RequestMetrics {
     public static Map<String, Long> readPrepares(JmxNode jmx) {
         return jmx.call(beans -> {
             Map<String, Long> prepares = new TreeMap<>();
-            ObjectName pattern = StorageService.toObjectName(METRICS_DOMAIN + "type=Keyspace,keyspace=*,name=CasPrepareLatency");
+            ObjectName pattern =
+                    StorageService.toObjectName(METRICS_DOMAIN + "type=Keyspace,keyspace=*,name=CasPrepareLatency");
             for (ObjectName metric : beans.queryNames(pattern, null)) {
                 long count = countUnlessDropped(beans, metric);
                 if (count > 0) {
@@ -67,8 +68,9 @@ public final class RequestMetrics {
 
     /** Returns the start time of the node's process in epoch milliseconds, which is when all its counters were zero. */
     public static long readStartMillis(JmxNode jmx) {
-        return jmx.call(beans ->
-                ((Number) beans.getAttribute(StorageService.toObjectName("java.lang:type=Runtime"), "StartTime")).longValue());
+        return jmx.call(beans -> ((Number)
+                        beans.getAttribute(StorageService.toObjectName("java.lang:type=Runtime"), "StartTime"))
+                .longValue());
     }
 
     private static long countUnlessDropped(MBeanServerConnection beans, ObjectName metric)

@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SharedNettyOptions implements NettyOptions, AutoCloseable {
 
-    private final EventLoopGroup ioGroup =
-            new NioEventLoopGroup(2, new DefaultThreadFactory("convoy-cql-io", true));
+    private final EventLoopGroup ioGroup = new NioEventLoopGroup(2, new DefaultThreadFactory("convoy-cql-io", true));
     private final EventExecutorGroup adminGroup =
             new DefaultEventExecutorGroup(2, new DefaultThreadFactory("convoy-cql-admin", true));
     private final Timer timer =

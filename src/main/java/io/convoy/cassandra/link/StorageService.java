@@ -116,7 +116,8 @@ public final class StorageService {
     public List<OwnedRange> readRanges(String keyspace) {
         Map<?, ?> replicas = (Map<?, ?>) invokeOperation("getRangeToEndpointMap", keyspace);
         return replicas.entrySet().stream()
-                .map(entry -> new OwnedRange(toTokenRange(toStringList(entry.getKey())), toStringList(entry.getValue())))
+                .map(entry ->
+                        new OwnedRange(toTokenRange(toStringList(entry.getKey())), toStringList(entry.getValue())))
                 .sorted(Comparator.comparing(ownedRange -> ownedRange.range().toString()))
                 .toList();
     }
@@ -127,7 +128,8 @@ public final class StorageService {
         String tokens =
                 String.join(",", ranges.stream().map(TokenRange::toString).toList());
         Object[] arguments = {datacenter, keyspace, tokens, source};
-        return node.startOperation(beans -> beans.invoke(STORAGE_SERVICE, "rebuild", arguments, stringSignature(arguments.length)));
+        return node.startOperation(
+                beans -> beans.invoke(STORAGE_SERVICE, "rebuild", arguments, stringSignature(arguments.length)));
     }
 
     /**
@@ -139,9 +141,19 @@ public final class StorageService {
      */
     public Future<Integer> startFileVerification(String keyspace) {
         String booleanType = boolean.class.getName();
-        String[] signature = {booleanType, booleanType, booleanType, booleanType, booleanType, booleanType, STRING_TYPE, String[].class.getName()};
+        String[] signature = {
+            booleanType,
+            booleanType,
+            booleanType,
+            booleanType,
+            booleanType,
+            booleanType,
+            STRING_TYPE,
+            String[].class.getName()
+        };
         Object[] arguments = {false, false, false, false, false, false, keyspace, new String[0]};
-        return node.startOperationForResult(beans -> (Integer) beans.invoke(STORAGE_SERVICE, "verify", arguments, signature));
+        return node.startOperationForResult(
+                beans -> (Integer) beans.invoke(STORAGE_SERVICE, "verify", arguments, signature));
     }
 
     public Future<Optional<String>> startDecommission(boolean force) {
@@ -150,7 +162,8 @@ public final class StorageService {
     }
 
     public Future<Optional<String>> startRemoveNode(String hostId) {
-        return node.startOperation(beans -> beans.invoke(STORAGE_SERVICE, "removeNode", new Object[] {hostId}, stringSignature(1)));
+        return node.startOperation(
+                beans -> beans.invoke(STORAGE_SERVICE, "removeNode", new Object[] {hostId}, stringSignature(1)));
     }
 
     public String removalStatus() {
@@ -192,7 +205,8 @@ public final class StorageService {
     /** Returns the number and total latency of the reads and writes that this node has coordinated since it started. */
     RequestTotals readClientRequestTotals() {
         return Stream.of("Read", "Write")
-                .map(scope -> new RequestTotals(readClientRequestCount(scope, "Latency"), readClientRequestCount(scope, "TotalLatency")))
+                .map(scope -> new RequestTotals(
+                        readClientRequestCount(scope, "Latency"), readClientRequestCount(scope, "TotalLatency")))
                 .reduce(RequestTotals.NONE, RequestTotals::plus);
     }
 
@@ -201,25 +215,27 @@ public final class StorageService {
      * it started.
      */
     public long countTransactions(String keyspace) {
-        ObjectName metric =
-                toObjectName("org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=CasPrepareLatency");
+        ObjectName metric = toObjectName(
+                "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=CasPrepareLatency");
         return ((Number) node.call(beans -> beans.getAttribute(metric, "Count"))).longValue();
     }
 
     private long readClientRequestCount(String scope, String name) {
-        ObjectName metric = toObjectName("org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
+        ObjectName metric =
+                toObjectName("org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
         return ((Number) node.call(beans -> beans.getAttribute(metric, "Count"))).longValue();
     }
 
     /** Returns the size of the keyspace on this node's disks, in bytes. */
     long readLiveDiskSpace(String keyspace) {
-        ObjectName metric =
-                toObjectName("org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
+        ObjectName metric = toObjectName(
+                "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
         return ((Number) node.call(beans -> beans.getAttribute(metric, "Value"))).longValue();
     }
 
     private Object invokeOperation(String operation, Object... arguments) {
-        return node.call(beans -> beans.invoke(STORAGE_SERVICE, operation, arguments, stringSignature(arguments.length)));
+        return node.call(
+                beans -> beans.invoke(STORAGE_SERVICE, operation, arguments, stringSignature(arguments.length)));
     }
 
     private Object readAttribute(String name) {

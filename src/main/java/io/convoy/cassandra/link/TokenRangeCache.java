@@ -25,10 +25,13 @@ public final class TokenRangeCache {
      *
      * @param bytes the size of the keyspace on that node's disks
      */
-    public record CachedRanges(String ringFingerprint, Replication replication, List<OwnedRange> ranges, long bytes, long loadedAtNanos) {
+    public record CachedRanges(
+            String ringFingerprint, Replication replication, List<OwnedRange> ranges, long bytes, long loadedAtNanos) {
 
         private boolean isValidFor(String currentFingerprint, Replication currentReplication) {
-            return ringFingerprint.equals(currentFingerprint) && replication.equals(currentReplication) && System.nanoTime() - loadedAtNanos < MAX_AGE_NANOS;
+            return ringFingerprint.equals(currentFingerprint)
+                    && replication.equals(currentReplication)
+                    && System.nanoTime() - loadedAtNanos < MAX_AGE_NANOS;
         }
     }
 
@@ -45,13 +48,18 @@ public final class TokenRangeCache {
      *
      * @param ringFingerprint the fingerprint of the current ring
      */
-    public CachedRanges getOrLoad(String keyspace, Replication replication, String ringFingerprint, StorageService node) {
+    public CachedRanges getOrLoad(
+            String keyspace, Replication replication, String ringFingerprint, StorageService node) {
         CachedRanges cached = byKeyspace.get(keyspace);
         if (cached != null && cached.isValidFor(ringFingerprint, replication)) {
             return cached;
         }
-        CachedRanges loaded =
-                new CachedRanges(ringFingerprint, replication, node.readRanges(keyspace), node.readLiveDiskSpace(keyspace), System.nanoTime());
+        CachedRanges loaded = new CachedRanges(
+                ringFingerprint,
+                replication,
+                node.readRanges(keyspace),
+                node.readLiveDiskSpace(keyspace),
+                System.nanoTime());
         byKeyspace.put(keyspace, loaded);
         return loaded;
     }

@@ -25,12 +25,15 @@ class ComparisonBaselineStore implements PanacheRepositoryBase<MarkRow, MarkRow.
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)
-    public Optional<HintLossSnapshot> findOldestBaseline(ClusterName cluster, String datacenter, Set<String> keyspaces) {
+    public Optional<HintLossSnapshot> findOldestBaseline(
+            ClusterName cluster, String datacenter, Set<String> keyspaces) {
         List<HintLossSnapshot> snapshots = keyspaces.stream()
                 .flatMap(keyspace -> findByIdOptional(new MarkRow.Key(cluster.value(), datacenter, keyspace)).stream())
                 .map(row -> fromJson(row.mark))
                 .toList();
-        return snapshots.size() == keyspaces.size() ? snapshots.stream().min(Comparator.comparing(HintLossSnapshot::at)) : Optional.empty();
+        return snapshots.size() == keyspaces.size()
+                ? snapshots.stream().min(Comparator.comparing(HintLossSnapshot::at))
+                : Optional.empty();
     }
 
     @Override

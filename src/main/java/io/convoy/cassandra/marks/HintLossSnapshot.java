@@ -22,9 +22,9 @@ import java.util.TreeSet;
  *     older releases
  */
 public record HintLossSnapshot(
-        Instant at,@JsonProperty("started") 
-        Map<String, Long> startTimes,@JsonProperty("abandoned") 
-        Map<String, Long> lostHints,
+        Instant at,
+        @JsonProperty("started") Map<String, Long> startTimes,
+        @JsonProperty("abandoned") Map<String, Long> lostHints,
         boolean keepsHints,
         Optional<Map<String, Long>> writes,
         Optional<Map<String, Long>> undelivered) {
@@ -111,7 +111,8 @@ public record HintLossSnapshot(
         Map<String, Long> remainingStartTimes = new HashMap<>(startTimes);
         hostIds.forEach(remainingStartTimes::remove);
         if (remainingStartTimes.size() < startTimes.size()) {
-            return new HintLossSnapshot(at, remainingStartTimes, Map.of(), keepsHints, Optional.of(Map.of()), undelivered);
+            return new HintLossSnapshot(
+                    at, remainingStartTimes, Map.of(), keepsHints, Optional.of(Map.of()), undelivered);
         }
         Map<String, Long> remainingLostHints = new HashMap<>(lostHints);
         addresses.forEach(remainingLostHints::remove);

@@ -3,8 +3,8 @@ package io.convoy.cassandra.marks;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.link.JmxNode;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.inventory.model.Endpoint;
 import java.io.IOException;
@@ -36,15 +36,19 @@ public record NodeHintCounts(
         Map<String, Long> writes,
         long undelivered) {
 
-    private static final ObjectName STORAGE_PROXY = StorageService.toObjectName("org.apache.cassandra.db:type=StorageProxy");
+    private static final ObjectName STORAGE_PROXY =
+            StorageService.toObjectName("org.apache.cassandra.db:type=StorageProxy");
     private static final ObjectName HINTS_SUCCEEDED =
             StorageService.toObjectName("org.apache.cassandra.metrics:type=HintsService,name=HintsSucceeded");
     private static final String NOT_STORED_PREFIX = "Hints_not_stored-";
 
     /** Reads all nodes in parallel and combines their counters into a snapshot. */
-    public static HintLossSnapshot takeSnapshot(ClusterConnections clusterConnections, Collection<String> nodes, Instant now, Executor executor) {
-        NodeResponses<NodeHintCounts> responses =
-                NodeResponses.queryAll(nodes, address -> readNode(clusterConnections.jmxNode(address), clusterConnections.cqlNode(address)), executor);
+    public static HintLossSnapshot takeSnapshot(
+            ClusterConnections clusterConnections, Collection<String> nodes, Instant now, Executor executor) {
+        NodeResponses<NodeHintCounts> responses = NodeResponses.queryAll(
+                nodes,
+                address -> readNode(clusterConnections.jmxNode(address), clusterConnections.cqlNode(address)),
+                executor);
         Map<String, Long> startTimes = new HashMap<>();
         Map<String, Long> lostHints = new HashMap<>();
         Map<String, Long> writes = new HashMap<>();
@@ -57,10 +61,12 @@ public record NodeHintCounts(
                 now,
                 startTimes,
                 lostHints,
-                responses.failures().isEmpty() && responses.results().values().stream().allMatch(NodeHintCounts::keepsHints),
+                responses.failures().isEmpty()
+                        && responses.results().values().stream().allMatch(NodeHintCounts::keepsHints),
                 Optional.of(writes),
                 Optional.of(responses.results().values().stream()
-                        .collect(Collectors.toMap(NodeHintCounts::datacenter, NodeHintCounts::undelivered, Long::sum))));
+                        .collect(
+                                Collectors.toMap(NodeHintCounts::datacenter, NodeHintCounts::undelivered, Long::sum))));
     }
 
     private static NodeHintCounts readNode(JmxNode node, CqlNode cqlNode) {
@@ -93,8 +99,9 @@ public record NodeHintCounts(
      * at the first delivery.
      */
     private static long countDelivered(JmxNode node) {
-        return node.call(beans ->
-                beans.isRegistered(HINTS_SUCCEEDED) ? ((Number) beans.getAttribute(HINTS_SUCCEEDED, "Count")).longValue() : 0L);
+        return node.call(beans -> beans.isRegistered(HINTS_SUCCEEDED)
+                ? ((Number) beans.getAttribute(HINTS_SUCCEEDED, "Count")).longValue()
+                : 0L);
     }
 
     private static Map<String, Long> countWrites(CqlNode node, String datacenter) {
@@ -108,8 +115,8 @@ public record NodeHintCounts(
 
     private static Map<String, Long> readLostHints(MBeanServerConnection beans) throws IOException, JMException {
         Map<String, Long> counts = new HashMap<>();
-        ObjectName pattern =
-                StorageService.toObjectName("org.apache.cassandra.metrics:type=HintedHandOffManager,name=" + NOT_STORED_PREFIX + "*");
+        ObjectName pattern = StorageService.toObjectName(
+                "org.apache.cassandra.metrics:type=HintedHandOffManager,name=" + NOT_STORED_PREFIX + "*");
         for (ObjectName metric : beans.queryNames(pattern, null)) {
             counts.merge(
                     parseAddress(metric.getKeyProperty("name")),
@@ -126,7 +133,8 @@ public record NodeHintCounts(
     static String parseAddress(String metricName) {
         String addressText = metricName.substring(NOT_STORED_PREFIX.length()).replaceAll("^.*/", "");
         if (addressText.startsWith("[")) {
-            return Endpoint.normalizeHost(addressText.substring(1, addressText.indexOf(']')).replace('.', ':'));
+            return Endpoint.normalizeHost(
+                    addressText.substring(1, addressText.indexOf(']')).replace('.', ':'));
         }
         return addressText.replaceAll("\\.\\d+$", "");
     }

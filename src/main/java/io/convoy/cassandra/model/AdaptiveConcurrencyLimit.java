@@ -31,7 +31,8 @@ public record AdaptiveConcurrencyLimit(int concurrency, boolean isLatencyHigh) {
      * tasks if that is larger.
      */
     public int scaleTo(int taskCount) {
-        return Math.max(Math.min(taskCount, concurrency), (taskCount * concurrency + MAX_CONCURRENCY - 1) / MAX_CONCURRENCY);
+        return Math.max(
+                Math.min(taskCount, concurrency), (taskCount * concurrency + MAX_CONCURRENCY - 1) / MAX_CONCURRENCY);
     }
 
     /**
@@ -43,12 +44,15 @@ public record AdaptiveConcurrencyLimit(int concurrency, boolean isLatencyHigh) {
     public AdaptiveConcurrencyLimit adjustToLatency(RequestTotals baseline, RequestTotals recent) {
         if (recent.requests() == 0) {
             // Without client requests, the limit recovers up to its initial value.
-            return new AdaptiveConcurrencyLimit(concurrency < INITIAL.concurrency ? concurrency + 1 : concurrency, false);
+            return new AdaptiveConcurrencyLimit(
+                    concurrency < INITIAL.concurrency ? concurrency + 1 : concurrency, false);
         }
         if (recent.requests() < MIN_REQUESTS) {
             return this;
         }
-        boolean isSlow = recent.meanMillis() > MIN_HIGH_LATENCY_MILLIS && recent.meanMillis() > LATENCY_FACTOR * baseline.meanMillis();
-        return new AdaptiveConcurrencyLimit(isSlow ? Math.max(1, concurrency / 2) : Math.min(MAX_CONCURRENCY, concurrency + 1), isSlow);
+        boolean isSlow = recent.meanMillis() > MIN_HIGH_LATENCY_MILLIS
+                && recent.meanMillis() > LATENCY_FACTOR * baseline.meanMillis();
+        return new AdaptiveConcurrencyLimit(
+                isSlow ? Math.max(1, concurrency / 2) : Math.min(MAX_CONCURRENCY, concurrency + 1), isSlow);
     }
 }

@@ -15,7 +15,10 @@ import java.util.TreeMap;
  * @param tools the tools whose keyspaces are ignored
  */
 public record ClientConsistencyUsage(
-        Duration interval, Map<String, RequestCounts> recentCounts, Map<String, RequestCounts> totalCounts, KnownTools tools) {
+        Duration interval,
+        Map<String, RequestCounts> recentCounts,
+        Map<String, RequestCounts> totalCounts,
+        KnownTools tools) {
 
     public static final ClientConsistencyUsage UNKNOWN = new ClientConsistencyUsage(Duration.ZERO, Map.of(), Map.of());
 
@@ -27,7 +30,8 @@ public record ClientConsistencyUsage(
         totalCounts = Map.copyOf(totalCounts);
     }
 
-    public ClientConsistencyUsage(Duration interval, Map<String, RequestCounts> recentCounts, Map<String, RequestCounts> totalCounts) {
+    public ClientConsistencyUsage(
+            Duration interval, Map<String, RequestCounts> recentCounts, Map<String, RequestCounts> totalCounts) {
         this(interval, recentCounts, totalCounts, KnownTools.NONE);
     }
 
@@ -38,8 +42,8 @@ public record ClientConsistencyUsage(
     public static ClientConsistencyUsage between(
             Map<String, RequestCounts> previousCounts, Map<String, RequestCounts> currentCounts, Duration interval) {
         Map<String, RequestCounts> recentCounts = new TreeMap<>();
-        previousCounts.forEach((node, before) ->
-                Optional.ofNullable(currentCounts.get(node)).ifPresent(counts -> recentCounts.put(node, counts.minus(before))));
+        previousCounts.forEach((node, before) -> Optional.ofNullable(currentCounts.get(node))
+                .ifPresent(counts -> recentCounts.put(node, counts.minus(before))));
         return new ClientConsistencyUsage(interval, recentCounts, currentCounts);
     }
 
@@ -70,7 +74,8 @@ public record ClientConsistencyUsage(
      */
     public boolean wasUsed(CrossDatacenterLevel level) {
         long toolTransactions = maxToolTransactions(level, totalCounts);
-        return totalCounts.values().stream().anyMatch(counts -> counts.countAtLevelSinceStart(level, tools) > toolTransactions);
+        return totalCounts.values().stream()
+                .anyMatch(counts -> counts.countAtLevelSinceStart(level, tools) > toolTransactions);
     }
 
     /**

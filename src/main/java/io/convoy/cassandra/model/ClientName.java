@@ -16,7 +16,8 @@ public final class ClientName {
      * used.
      */
     public static String of(String role, String driver, String application) {
-        return sanitizeNamePart(role) + "/" + sanitizeNamePart(application.isBlank() ? shortenDriverName(driver) : application);
+        return sanitizeNamePart(role) + "/"
+                + sanitizeNamePart(application.isBlank() ? shortenDriverName(driver) : application);
     }
 
     private static String shortenDriverName(String driver) {

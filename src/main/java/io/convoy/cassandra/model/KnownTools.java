@@ -21,7 +21,8 @@ public record KnownTools(List<String> namePatterns, List<String> keyspaces) {
     }
 
     public boolean isTool(String user, String application) {
-        return namePatterns.stream().anyMatch(pattern -> matchesPattern(pattern, user) || matchesPattern(pattern, application));
+        return namePatterns.stream()
+                .anyMatch(pattern -> matchesPattern(pattern, user) || matchesPattern(pattern, application));
     }
 
     /** Returns whether a qualified table name, such as {@code reaper_db.leader}, is in a tool's keyspace. */

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param countersBeforeLevels the counts by keyspace from just before the counts by level were read; {@code counters}
  *     has them from just after
  */
-public record RequestCounts(Map<String, Long> counters, Map<String, Long> countersBeforeLevels, AuthReadSettings authentication) {
+public record RequestCounts(
+        Map<String, Long> counters, Map<String, Long> countersBeforeLevels, AuthReadSettings authentication) {
 
     public static final String ROLE_READS = "Read/system_auth.roles";
     public static final String LOGINS = "Logins";
@@ -32,7 +33,8 @@ public record RequestCounts(Map<String, Long> counters, Map<String, Long> counte
      * The system keyspaces that are used at ONE. Drivers read the first two, and repairs and view builds write the
      * third.
      */
-    private static final List<String> SYSTEM_KEYSPACES_AT_ONE = List.of("system", "system_schema", "system_distributed");
+    private static final List<String> SYSTEM_KEYSPACES_AT_ONE =
+            List.of("system", "system_schema", "system_distributed");
 
     /**
      * The settings that determine at which consistency levels a node accesses system_auth.
@@ -61,8 +63,12 @@ public record RequestCounts(Map<String, Long> counters, Map<String, Long> counte
      * subtracted.
      */
     long countAtLevel(CrossDatacenterLevel level, KnownTools tools) {
-        long reads = counterValue("Read-" + level) - countAuthReads(level) - countNonApplicationRequests("Read/", level, tools);
-        long writes = counterValue("Write-" + level) - countAuthWrites(level) - countNonApplicationRequests("Write/", level, tools);
+        long reads = counterValue("Read-" + level)
+                - countAuthReads(level)
+                - countNonApplicationRequests("Read/", level, tools);
+        long writes = counterValue("Write-" + level)
+                - countAuthWrites(level)
+                - countNonApplicationRequests("Write/", level, tools);
         return Math.max(0, reads) + Math.max(0, writes);
     }
 
@@ -71,7 +77,8 @@ public record RequestCounts(Map<String, Long> counters, Map<String, Long> counte
      * role {@code cassandra} was in use.
      */
     long countAtLevelSinceStart(CrossDatacenterLevel level, KnownTools tools) {
-        AuthReadSettings withDefaultRole = new AuthReadSettings(authentication.readLevel(), authentication.writeLevel(), true);
+        AuthReadSettings withDefaultRole =
+                new AuthReadSettings(authentication.readLevel(), authentication.writeLevel(), true);
         return new RequestCounts(counters, countersBeforeLevels, withDefaultRole).countAtLevel(level, tools);
     }
 
@@ -88,13 +95,14 @@ public record RequestCounts(Map<String, Long> counters, Map<String, Long> counte
     }
 
     private long countAuthWrites(CrossDatacenterLevel level) {
-        boolean isAuthWriteLevel =
-                level == CrossDatacenterLevel.QUORUM || authentication.writeLevel().equals(level.name());
+        boolean isAuthWriteLevel = level == CrossDatacenterLevel.QUORUM
+                || authentication.writeLevel().equals(level.name());
         return isAuthWriteLevel ? counterValue("Write/" + Keyspace.SYSTEM_AUTH) : 0;
     }
 
     private long countNonApplicationRequests(String prefix, CrossDatacenterLevel level, KnownTools tools) {
-        Stream<String> systemKeyspaces = level == CrossDatacenterLevel.ONE ? SYSTEM_KEYSPACES_AT_ONE.stream() : Stream.empty();
+        Stream<String> systemKeyspaces =
+                level == CrossDatacenterLevel.ONE ? SYSTEM_KEYSPACES_AT_ONE.stream() : Stream.empty();
         return Stream.concat(systemKeyspaces, tools.keyspaces().stream())
                 .mapToLong(keyspace -> counterValue(prefix + keyspace))
                 .sum();
@@ -123,14 +131,16 @@ public record RequestCounts(Map<String, Long> counters, Map<String, Long> counte
     RequestCounts minus(RequestCounts earlier) {
         // Counts by keyspace cannot indicate a restart, because they also decrease when a table is dropped.
         if (counters.entrySet().stream()
-                .anyMatch(counter -> !counter.getKey().contains("/") && counter.getValue() < earlier.counterValue(counter.getKey()))) {
+                .anyMatch(counter -> !counter.getKey().contains("/")
+                        && counter.getValue() < earlier.counterValue(counter.getKey()))) {
             return this;
         }
         Map<String, Long> increases = new TreeMap<>();
         // The counts by keyspace, which are subtracted later, must span a wider interval than the counts by level.
         // Otherwise a request that arrives while a node is being read would be attributed to a client.
-        counters.forEach((name, count) ->
-                increases.put(name, Math.max(0, count - earlier.countersBeforeLevels.getOrDefault(name, earlier.counterValue(name)))));
+        counters.forEach((name, count) -> increases.put(
+                name,
+                Math.max(0, count - earlier.countersBeforeLevels.getOrDefault(name, earlier.counterValue(name)))));
         return new RequestCounts(
                 increases,
                 Map.of(),

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
@@ -10,7 +11,6 @@ import io.convoy.cassandra.settings.TokenOwnership;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckOwnership;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -46,26 +46,32 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
     public Outcome advance(CheckOwnership step, StepContext context) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         CqlNode node = clusterConnections.connectToAnyNode();
-        Map<String, String> rackByNode =
-                Ring.of(clusterConnections, node).peersIn(step.datacenter()).stream().collect(Collectors.toMap(Peer::address, Peer::rack));
+        Map<String, String> rackByNode = Ring.of(clusterConnections, node).peersIn(step.datacenter()).stream()
+                .collect(Collectors.toMap(Peer::address, Peer::rack));
         return evaluateOwnership(step, rackByNode, Ring.readTokens(node), OperatorAcceptance.of(context));
     }
 
     static Outcome evaluateOwnership(
-            CheckOwnership step, Map<String, String> rackByNode, Map<String, List<Long>> tokensByNode, OperatorAcceptance acceptance) {
+            CheckOwnership step,
+            Map<String, String> rackByNode,
+            Map<String, List<Long>> tokensByNode,
+            OperatorAcceptance acceptance) {
         NavigableMap<Long, String> ring = new TreeMap<>();
-        rackByNode.keySet().forEach(node -> tokensByNode.getOrDefault(node, List.of()).forEach(token -> ring.put(token, node)));
+        rackByNode
+                .keySet()
+                .forEach(node -> tokensByNode.getOrDefault(node, List.of()).forEach(token -> ring.put(token, node)));
         if (rackByNode.isEmpty() || !Set.copyOf(ring.values()).equals(rackByNode.keySet())) {
             return Outcome.waiting("Not every node of " + step.datacenter() + " has tokens in the ring", POLL_INTERVAL);
         }
         Map<String, Double> shares = TokenOwnership.computeShares(ring, rackByNode, step.replicas());
         Map.Entry<String, Double> fullest = Collections.max(shares.entrySet(), Map.Entry.comparingByValue());
         double balancedShare = TokenLayout.of(rackByNode, step.replicas()).largestShare();
-        String summary =
-                "With " + Plurals.format(step.replicas(), "replica") + ", the nodes of " + step.datacenter() + " own from "
-                        + formatPercent(Collections.min(shares.values())) + " to " + formatPercent(fullest.getValue()) + " ("
-                        + fullest.getKey()
-                        + ") of the data; with balanced tokens in these racks, the fullest owns " + formatPercent(balancedShare);
+        String summary = "With " + Plurals.format(step.replicas(), "replica") + ", the nodes of " + step.datacenter()
+                + " own from "
+                + formatPercent(Collections.min(shares.values())) + " to " + formatPercent(fullest.getValue()) + " ("
+                + fullest.getKey()
+                + ") of the data; with balanced tokens in these racks, the fullest owns "
+                + formatPercent(balancedShare);
         if (fullest.getValue() <= balancedShare * TokenLayout.TOLERANCE) {
             return Outcome.done(summary);
         }

@@ -1,9 +1,10 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.AddressOrder;
 import io.convoy.cassandra.ring.Peer;
@@ -12,7 +13,6 @@ import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckSeeds;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -65,13 +65,16 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     public Outcome advance(CheckSeeds step, StepContext context) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         Ring ring = Ring.of(clusterConnections);
-        NodeResponses<StartupSettings> nodes = NodeResponses.queryAll(ring.addresses(), node -> readStartupSettings(clusterConnections, node), connections.executor());
+        NodeResponses<StartupSettings> nodes = NodeResponses.queryAll(
+                ring.addresses(), node -> readStartupSettings(clusterConnections, node), connections.executor());
         return evaluateSeeds(ring.peers(), nodes, OperatorAcceptance.of(context));
     }
 
     private static StartupSettings readStartupSettings(ClusterConnections clusterConnections, String node) {
-        EffectiveSettings settings = EffectiveSettings.of(new NodeLocalTables(clusterConnections.cqlNode(node)).readSettings());
-        Set<String> seeds = new TreeSet<>(clusterConnections.storageService(node)
+        EffectiveSettings settings =
+                EffectiveSettings.of(new NodeLocalTables(clusterConnections.cqlNode(node)).readSettings());
+        Set<String> seeds = new TreeSet<>(clusterConnections
+                .storageService(node)
                 .reloadSeeds()
                 .orElseThrow(() -> new UnreachableException(
                         node + " cannot read the seeds from its cassandra.yaml; see its log")));
@@ -89,7 +92,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         Set<String> members = ring.stream().map(Peer::address).collect(Collectors.toSet());
         String advice =
                 "set seed_provider's seeds to \"" + String.join(",", suggestSeeds(ring)) + "\" in cassandra.yaml";
-        List<String> nodesWithoutValidSeed = selectAddresses(nodes, node -> Collections.disjoint(node.seeds(), members));
+        List<String> nodesWithoutValidSeed =
+                selectAddresses(nodes, node -> Collections.disjoint(node.seeds(), members));
         List<String> nodesWithStaleSeeds = selectAddresses(nodes, node -> !members.containsAll(node.seeds()));
         List<String> nodesWithoutBootstrap = selectAddresses(nodes, node -> !node.autoBootstrap());
         if (!nodesWithoutValidSeed.isEmpty() && acceptance.reason().isEmpty()) {
@@ -110,8 +114,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                         : "Accepted that no seed of " + String.join(", ", nodesWithoutValidSeed) + " is in the ring: "
                                 + acceptance.reason().orElse(""));
         if (!nodesWithStaleSeeds.isEmpty()) {
-            evidence.add(
-                    "Follow-up: the seeds of " + String.join(", ", nodesWithStaleSeeds) + " name nodes that have left; " + advice);
+            evidence.add("Follow-up: the seeds of " + String.join(", ", nodesWithStaleSeeds)
+                    + " name nodes that have left; " + advice);
         }
         if (!nodesWithoutBootstrap.isEmpty()) {
             evidence.add("Follow-up: " + String.join(", ", nodesWithoutBootstrap)
@@ -128,7 +132,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 : new Outcome.Done(evidence);
     }
 
-    private static List<String> selectAddresses(NodeResponses<StartupSettings> nodes, Predicate<StartupSettings> condition) {
+    private static List<String> selectAddresses(
+            NodeResponses<StartupSettings> nodes, Predicate<StartupSettings> condition) {
         return nodes.results().entrySet().stream()
                 .filter(node -> condition.test(node.getValue()))
                 .map(Map.Entry::getKey)

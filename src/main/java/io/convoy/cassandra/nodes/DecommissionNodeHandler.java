@@ -50,17 +50,22 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
                 ring.findPeer(step.address()).filter(peer -> !peer.datacenter().equals(step.datacenter()));
         if (peerInOtherDatacenter.isPresent()) {
             return Outcome.giveUp("The node " + step.address() + " is in datacenter "
-                    + peerInOtherDatacenter.get().datacenter() + ", not in " + step.datacenter() + ": nothing was done");
+                    + peerInOtherDatacenter.get().datacenter() + ", not in " + step.datacenter()
+                    + ": nothing was done");
         }
-        boolean isDatacenterNeeded = !DatacenterDependencies.describeDependentKeyspaces(context.cluster(), context.notes(), step.datacenter(), node)
+        boolean isDatacenterNeeded = !DatacenterDependencies.describeDependentKeyspaces(
+                        context.cluster(), context.notes(), step.datacenter(), node)
                 .isEmpty();
         String leavingAddress = isDatacenterNeeded ? step.address() : selectNextToLeave(step, clusterConnections, ring);
         boolean isForced = step.force() || (!isDatacenterNeeded && wouldBeRefused(step.datacenter(), ring, node));
-        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, leavingAddress, isForced, memory);
+        NodeDeparture.DepartureState state =
+                departure.pollDeparture(clusterConnections, leavingAddress, isForced, memory);
         if (state.hasLeft() && leavingAddress.equals(step.address())) {
             return Outcome.done(state.description());
         }
-        return state.hasFailed() ? Outcome.retry(state.description()) : Outcome.waiting(state.description(), POLL_INTERVAL);
+        return state.hasFailed()
+                ? Outcome.retry(state.description())
+                : Outcome.waiting(state.description(), POLL_INTERVAL);
     }
 
     /**
@@ -72,7 +77,8 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
         return ring.peersIn(step.datacenter()).stream()
                 .map(Peer::address)
-                .filter(address -> !gossip.liveNodes().isEmpty() && !gossip.liveNodes().contains(address))
+                .filter(address ->
+                        !gossip.liveNodes().isEmpty() && !gossip.liveNodes().contains(address))
                 .findFirst()
                 .orElse(step.address());
     }
@@ -84,7 +90,7 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
      */
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
         return SchemaReader.readReplications(node).values().stream()
-                .anyMatch(replication ->
-                        replication.replicasIn(datacenter) >= ring.peersIn(datacenter).size());
+                .anyMatch(replication -> replication.replicasIn(datacenter)
+                        >= ring.peersIn(datacenter).size());
     }
 }

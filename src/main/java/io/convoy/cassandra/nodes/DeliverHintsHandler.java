@@ -3,8 +3,8 @@ package io.convoy.cassandra.nodes;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.marks.HintCounters;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
@@ -71,16 +71,23 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         List<String> coordinators =
                 ring.peersIn(step.datacenter()).stream().map(Peer::address).toList();
         NodeResponses<Set<String>> hints = NodeResponses.queryAll(
-                coordinators, node -> new NodeLocalTables(clusterConnections.cqlNode(node)).readHintTargetsOutside(step.datacenter()), connections.executor());
+                coordinators,
+                node -> new NodeLocalTables(clusterConnections.cqlNode(node)).readHintTargetsOutside(step.datacenter()),
+                connections.executor());
         // The counters are recorded so that the guard of the next deletion knows how long no hint has been written.
         HintCounters.trackCounters(
                 context,
                 step.datacenter(),
-                NodeResponses.queryAll(hints.results().keySet(), node -> HintCounters.readTotalHints(clusterConnections.jmxNode(node)), connections.executor())
+                NodeResponses.queryAll(
+                                hints.results().keySet(),
+                                node -> HintCounters.readTotalHints(clusterConnections.jmxNode(node)),
+                                connections.executor())
                         .results());
-        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
-        List<String> downNodes =
-                ring.addresses().stream().filter(node -> !liveNodes.contains(node)).toList();
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
+                .liveNodes();
+        List<String> downNodes = ring.addresses().stream()
+                .filter(node -> !liveNodes.contains(node))
+                .toList();
         return context.direction() == Direction.BACK
                 ? evaluateRollback(hints, downNodes, memory, context.now())
                 : evaluateQuietPeriod(listObstacles(hints, downNodes), memory, context.now());
@@ -90,7 +97,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
      * Evaluates the hints during a rollback, ignoring nodes that are down. Such a node may be the reason for the
      * rollback.
      */
-    static Outcome evaluateRollback(NodeResponses<Set<String>> hints, List<String> downNodes, StepMemory<QuietPeriod> memory, Instant now) {
+    static Outcome evaluateRollback(
+            NodeResponses<Set<String>> hints, List<String> downNodes, StepMemory<QuietPeriod> memory, Instant now) {
         Map<String, Set<String>> deliverableHints = new TreeMap<>();
         hints.results().forEach((node, hintTargets) -> {
             Set<String> reachableTargets = new TreeSet<>(hintTargets);
@@ -99,10 +107,12 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         });
         Map<String, String> failures = new TreeMap<>(hints.failures());
         downNodes.forEach(failures::remove);
-        Outcome outcome = evaluateQuietPeriod(listObstacles(new NodeResponses<>(deliverableHints, failures), List.of()), memory, now);
+        Outcome outcome = evaluateQuietPeriod(
+                listObstacles(new NodeResponses<>(deliverableHints, failures), List.of()), memory, now);
         return outcome instanceof Outcome.Done && !downNodes.isEmpty()
-                ? Outcome.done("No hint for another node was left, but Convoy did not wait for " + String.join(", ", downNodes)
-                        + " (down). If clients have written through the nodes that now go, repair the others")
+                ? Outcome.done(
+                        "No hint for another node was left, but Convoy did not wait for " + String.join(", ", downNodes)
+                                + " (down). If clients have written through the nodes that now go, repair the others")
                 : outcome;
     }
 
@@ -118,7 +128,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 obstacles.add(node + " still holds hints for " + String.join(", ", hintTargets));
             }
         });
-        hints.failures().forEach((node, reason) -> obstacles.add(node + " does not say whether it holds any (" + reason + ")"));
+        hints.failures()
+                .forEach((node, reason) -> obstacles.add(node + " does not say whether it holds any (" + reason + ")"));
         downNodes.forEach(node -> obstacles.add(node + " is down"));
         return obstacles;
     }
@@ -126,7 +137,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
     static Outcome evaluateQuietPeriod(List<String> obstacles, StepMemory<QuietPeriod> memory, Instant now) {
         if (!obstacles.isEmpty()) {
             memory.clear();
-            return Outcome.waiting("Some hints may not be delivered yet: " + String.join("; ", obstacles), POLL_INTERVAL);
+            return Outcome.waiting(
+                    "Some hints may not be delivered yet: " + String.join("; ", obstacles), POLL_INTERVAL);
         }
         Instant quietSince = memory.get()
                 .filter(period -> Duration.between(period.seen(), now).compareTo(MAX_POLL_GAP) <= 0)
@@ -135,7 +147,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         memory.set(new QuietPeriod(quietSince, now));
         return Duration.between(quietSince, now).compareTo(REQUIRED_QUIET_PERIOD) < 0
                 ? Outcome.waiting(
-                        "No hints left since " + DurationText.formatInstant(quietSince) + "; this must stay so for a while",
+                        "No hints left since " + DurationText.formatInstant(quietSince)
+                                + "; this must stay so for a while",
                         POLL_INTERVAL)
                 : Outcome.done("All nodes were up from " + DurationText.formatInstant(quietSince) + " to "
                         + DurationText.formatInstant(now) + ", and no hint for another node was left");

@@ -52,7 +52,8 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         CqlNode node = clusterConnections.connectToAnyNode();
         Optional<Roles.Role> role = Roles.read(node).find(step.role());
-        boolean isSuperuserWithLogin = role.filter(existingRole -> existingRole.superuser() && existingRole.canLogin()).isPresent();
+        boolean isSuperuserWithLogin = role.filter(existingRole -> existingRole.superuser() && existingRole.canLogin())
+                .isPresent();
         if (isSuperuserWithLogin && canLogIn(login, node)) {
             clusterConnections.resetSessions();
             return Outcome.done("The role " + step.role() + " is a superuser and has logged in to " + node.endpoint());
@@ -65,8 +66,8 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
                     + " refuses its login. Convoy will set its" + " password again");
         }
         String verb = role.isPresent() ? "ALTER" : "CREATE";
-        node.executeSchemaChange(verb + " ROLE " + Cql.quoteIdentifier(login.user()) + " WITH PASSWORD = " + Cql.quoteString(login.password())
-                + " AND SUPERUSER = true AND LOGIN = true");
+        node.executeSchemaChange(verb + " ROLE " + Cql.quoteIdentifier(login.user()) + " WITH PASSWORD = "
+                + Cql.quoteString(login.password()) + " AND SUPERUSER = true AND LOGIN = true");
         memory.set(new PasswordSet(context.now()));
         return Outcome.waiting(
                 "The role " + step.role() + " was created. Next, Convoy checks that it can log in", POLL_INTERVAL);

@@ -24,6 +24,7 @@ final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {
 
     @Override
     public Outcome advance(ExtendRoles step, StepContext context) {
-        return RoleAccess.updateAccess(connections.forCluster(context.cluster()), step.source(), step.datacenter(), true);
+        return RoleAccess.updateAccess(
+                connections.forCluster(context.cluster()), step.source(), step.datacenter(), true);
     }
 }

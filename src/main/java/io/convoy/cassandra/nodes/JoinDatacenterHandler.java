@@ -49,12 +49,15 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
         Ring ring = Ring.of(clusterConnections);
         Map<String, Integer> nodesPerRack = ring.peersIn(step.datacenter()).stream()
                 .collect(Collectors.groupingBy(Peer::rack, TreeMap::new, Collectors.summingInt(peer -> 1)));
-        Optional<String> misplacement = findWrongDatacenter(step, context.cluster(), ring).or(() -> findWrongRack(step, nodesPerRack));
+        Optional<String> misplacement =
+                findWrongDatacenter(step, context.cluster(), ring).or(() -> findWrongRack(step, nodesPerRack));
         if (misplacement.isPresent()) {
             return new Outcome.Blocked(misplacement.get(), BLOCKED_POLL_INTERVAL);
         }
-        NodeResponses<String> modes =
-                NodeResponses.queryAll(ring.addresses(), address -> describeNodeState(clusterConnections, address, ring), connections.executor());
+        NodeResponses<String> modes = NodeResponses.queryAll(
+                ring.addresses(),
+                address -> describeNodeState(clusterConnections, address, ring),
+                connections.executor());
         List<Progress.Part> parts = ring.peersIn(step.datacenter()).stream()
                 .map(peer -> toProgressPart(peer, modes))
                 .toList();
@@ -75,8 +78,9 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
             agreement.findDisagreement(clusterConnections, ring).ifPresent(obstacles::add);
         }
         if (obstacles.isEmpty()) {
-            return Outcome.done("All " + expectedNodes + " nodes of " + step.datacenter() + " are up and normal in racks "
-                    + nodesPerRack + ", every node of the cluster sees all others up, and all have the same schema version");
+            return Outcome.done("All " + expectedNodes + " nodes of " + step.datacenter()
+                    + " are up and normal in racks " + nodesPerRack
+                    + ", every node of the cluster sees all others up, and all have the same schema version");
         }
         String detail = "Datacenter " + step.datacenter() + " has not joined yet: " + String.join("; ", obstacles);
         double fraction =
@@ -126,8 +130,9 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
             return "is " + mode;
         }
         List<String> liveNodes = storageService.liveNodes();
-        List<String> nodesSeenDown =
-                ring.addresses().stream().filter(other -> !liveNodes.contains(other)).toList();
+        List<String> nodesSeenDown = ring.addresses().stream()
+                .filter(other -> !liveNodes.contains(other))
+                .toList();
         return nodesSeenDown.isEmpty() ? mode : "does not see " + String.join(", ", nodesSeenDown) + " up";
     }
 

@@ -1,10 +1,11 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
@@ -13,7 +14,6 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -60,10 +60,11 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
         if (members.size() == ring.peers().size()) {
             return Outcome.giveUp(step.datacenter() + " is the only datacenter of the ring: nothing was done");
         }
-        String dependentKeyspaces = DatacenterDependencies.describeDependentKeyspaces(context.cluster(), context.notes(), step.datacenter(), node);
+        String dependentKeyspaces = DatacenterDependencies.describeDependentKeyspaces(
+                context.cluster(), context.notes(), step.datacenter(), node);
         if (!dependentKeyspaces.isEmpty()) {
-            return Outcome.giveUp(
-                    "Datacenter " + step.datacenter() + " cannot leave, keyspaces are replicated to it: " + dependentKeyspaces);
+            return Outcome.giveUp("Datacenter " + step.datacenter() + " cannot leave, keyspaces are replicated to it: "
+                    + dependentKeyspaces);
         }
         Optional<String> runningRebuild = findRunningRebuild(clusterConnections, members);
         if (runningRebuild.isPresent()) {
@@ -73,7 +74,10 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
     }
 
     private Outcome removeFirstMember(
-            LeaveDatacenter step, ClusterConnections clusterConnections, List<Peer> members, StepMemory<DepartureAttempt> memory) {
+            LeaveDatacenter step,
+            ClusterConnections clusterConnections,
+            List<Peer> members,
+            StepMemory<DepartureAttempt> memory) {
         String address = members.get(0).address();
         NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, address, true, memory);
         if (state.hasFailed()) {
@@ -89,7 +93,8 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
      * down.
      */
     private static List<Peer> sortDownNodesFirst(List<Peer> members, ClusterConnections clusterConnections, Ring ring) {
-        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
+                .liveNodes();
         return members.stream()
                 .sorted(Comparator.comparing(peer -> liveNodes.contains(peer.address())))
                 .toList();

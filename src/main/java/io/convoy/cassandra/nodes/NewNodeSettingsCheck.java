@@ -37,7 +37,8 @@ final class NewNodeSettingsCheck {
     private void addNodeRequiringLogin(String node) {
         if (expected.requiresLogin()) {
             nodesRequiringLogin.add(node);
-            comparison.recordNotChecked(node, "all other settings, which a later step reads when the node admits logins");
+            comparison.recordNotChecked(
+                    node, "all other settings, which a later step reads when the node admits logins");
         } else {
             comparison.compareSetting(
                     node,
@@ -61,8 +62,10 @@ final class NewNodeSettingsCheck {
                 comparison.recordNotChecked(node, key + ", which differs from node to node");
                 continue;
             }
-            boolean isEqual = expectedValue.filter(value -> actual.hasValue(key, value)).isPresent();
-            comparison.compareSetting(node, key, expectedValue, isEqual ? expectedValue : actual.find(key), isCritical(key, actual));
+            boolean isEqual =
+                    expectedValue.filter(value -> actual.hasValue(key, value)).isPresent();
+            comparison.compareSetting(
+                    node, key, expectedValue, isEqual ? expectedValue : actual.find(key), isCritical(key, actual));
             hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key, actual);
         }
         if (expected.requiresLogin() && !actual.requiresLogin()) {
@@ -99,7 +102,8 @@ final class NewNodeSettingsCheck {
         }
         List<String> evidence = new ArrayList<>();
         if (!nodesRequiringLogin.isEmpty()) {
-            evidence.add("A connection without credentials was asked to log in by " + String.join(", ", nodesRequiringLogin));
+            evidence.add("A connection without credentials was asked to log in by "
+                    + String.join(", ", nodesRequiringLogin));
         }
         evidence.addAll(comparison.evidence());
         return new Outcome.Done(evidence);

@@ -60,7 +60,8 @@ final class NodeDeparture {
      *
      * @param memory the record of the last attempt; a failed attempt is started again
      */
-    DepartureState pollDeparture(ClusterConnections clusterConnections, String address, boolean force, StepMemory<DepartureAttempt> memory) {
+    DepartureState pollDeparture(
+            ClusterConnections clusterConnections, String address, boolean force, StepMemory<DepartureAttempt> memory) {
         boolean retry = !memory.get().equals(Optional.of(new DepartureAttempt(address, false)));
         DepartureState state = pollDeparture(clusterConnections, address, force, retry);
         memory.set(new DepartureAttempt(address, state.hasFailed()));
@@ -77,7 +78,8 @@ final class NodeDeparture {
         Ring ring = Ring.of(clusterConnections, node);
         Optional<String> observerAddress = findObserver(clusterConnections, ring, address);
         if (observerAddress.isEmpty()) {
-            return DepartureState.inProgress("no other node answers, so Convoy cannot tell whether " + address + " has left");
+            return DepartureState.inProgress(
+                    "no other node answers, so Convoy cannot tell whether " + address + " has left");
         }
         StorageService observer = clusterConnections.storageService(observerAddress.get());
         Optional<String> mode = readMode(clusterConnections, address);
@@ -89,13 +91,16 @@ final class NodeDeparture {
                 && ring.findPeer(address)
                         .filter(peer -> peer.version().startsWith("4."))
                         .isPresent()) {
-            return resumeDecommission(address, retry, () -> clusterConnections.storageService(address).startDecommission(force));
+            return resumeDecommission(address, retry, () -> clusterConnections
+                    .storageService(address)
+                    .startDecommission(force));
         }
         if (mode.isPresent()) {
             return advanceDecommission(clusterConnections.storageService(address), mode.get(), force, retry);
         }
         if (observer.liveNodes().contains(address)) {
-            return DepartureState.inProgress(address + " is up for " + observerAddress.get() + " but its JMX does not answer");
+            return DepartureState.inProgress(
+                    address + " is up for " + observerAddress.get() + " but its JMX does not answer");
         }
         return advanceRemoval(observer, address, ring);
     }
@@ -111,7 +116,8 @@ final class NodeDeparture {
         String address = node.address();
         return switch (mode) {
             case "LEAVING" -> DepartureState.inProgress(address + " is leaving: " + describeInitiator(address));
-            case "DECOMMISSIONED" -> DepartureState.inProgress(address + " is decommissioned, but its peers do not know it yet");
+            case "DECOMMISSIONED" ->
+                DepartureState.inProgress(address + " is decommissioned, but its peers do not know it yet");
             case "DECOMMISSION_FAILED" ->
                 retry
                         ? trackOperation(address, node.startDecommission(force), "its decommission was started again")
@@ -126,14 +132,16 @@ final class NodeDeparture {
      * Handles a LEAVING node before 5.0, which stays in that mode when its decommission fails. Only a new request
      * distinguishes a failed decommission from a running one.
      */
-    DepartureState resumeDecommission(String address, boolean retry, Supplier<Future<Optional<String>>> decommissionStarter) {
+    DepartureState resumeDecommission(
+            String address, boolean retry, Supplier<Future<Optional<String>>> decommissionStarter) {
         if (isCallPending(address)) {
             return DepartureState.inProgress(address + " is leaving: " + describeInitiator(address));
         }
         return findCallError(address)
                 .filter(error -> !retry && !isTransient(error))
                 .map(error -> DepartureState.failure("Decommission of " + address + " failed: " + error))
-                .orElseGet(() -> trackOperation(address, decommissionStarter.get(), "it is leaving, and was asked to continue"));
+                .orElseGet(() ->
+                        trackOperation(address, decommissionStarter.get(), "it is leaving, and was asked to continue"));
     }
 
     private static boolean isTransient(String error) {
@@ -148,12 +156,14 @@ final class NodeDeparture {
         Set<String> nodesInTransition = node.listNodesInTransition();
         nodesInTransition.remove(address);
         if (!nodesInTransition.isEmpty()) {
-            return DepartureState.inProgress(address + " waits until it has seen the end of the movement of " + nodesInTransition);
+            return DepartureState.inProgress(
+                    address + " waits until it has seen the end of the movement of " + nodesInTransition);
         }
         return findCallError(address)
                 .filter(error -> !retry && !error.contains(DATA_MOVING_ERROR))
                 .map(error -> DepartureState.failure(address + " refused to be decommissioned: " + error))
-                .orElseGet(() -> trackOperation(address, node.startDecommission(force), "its decommission was started"));
+                .orElseGet(
+                        () -> trackOperation(address, node.startDecommission(force), "its decommission was started"));
     }
 
     private DepartureState advanceRemoval(StorageService observer, String address, Ring ring) {
@@ -164,12 +174,15 @@ final class NodeDeparture {
         Optional<String> error = findCallError(address);
         if (error.isPresent()) {
             callsByAddress.remove(address);
-            return DepartureState.failure("Removal of " + address + " was refused by " + observer.address() + ": " + error.get());
+            return DepartureState.failure(
+                    "Removal of " + address + " was refused by " + observer.address() + ": " + error.get());
         }
         String hostId = ring.findPeer(address).map(Peer::hostId).orElseGet(() -> observer.endpointToHostId()
                 .get(address));
         return trackOperation(
-                address, observer.startRemoveNode(hostId), "it is down; its removal was started by " + observer.address());
+                address,
+                observer.startRemoveNode(hostId),
+                "it is down; its removal was started by " + observer.address());
     }
 
     /**
@@ -239,7 +252,9 @@ final class NodeDeparture {
                 .filter(otherAddress -> !otherAddress.equals(address))
                 .toList();
         return otherAddresses.stream()
-                .filter(otherAddress -> readMode(clusterConnections, otherAddress).filter("NORMAL"::equals).isPresent())
+                .filter(otherAddress -> readMode(clusterConnections, otherAddress)
+                        .filter("NORMAL"::equals)
+                        .isPresent())
                 .findFirst();
     }
 }

@@ -24,6 +24,7 @@ final class RestrictRolesHandler implements StatelessHandler<RestrictRoles> {
 
     @Override
     public Outcome advance(RestrictRoles step, StepContext context) {
-        return RoleAccess.updateAccess(connections.forCluster(context.cluster()), step.source(), step.datacenter(), false);
+        return RoleAccess.updateAccess(
+                connections.forCluster(context.cluster()), step.source(), step.datacenter(), false);
     }
 }

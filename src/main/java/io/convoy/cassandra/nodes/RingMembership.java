@@ -60,12 +60,15 @@ final class RingMembership implements NodeMembershipCheck {
      *
      * @param leavingAddresses the addresses of all nodes that are about to be deleted
      */
-    Optional<Outcome> findRingObstacle(Cluster cluster, RunNotes notes, RetireNodes step, Set<String> leavingAddresses) {
+    Optional<Outcome> findRingObstacle(
+            Cluster cluster, RunNotes notes, RetireNodes step, Set<String> leavingAddresses) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         Set<String> addresses = plannedAddresses(step);
         CqlNode remainingNode = connectToRemainingNode(clusterConnections, leavingAddresses);
         Collection<String> hostIds = NodeResponses.queryAll(
-                        addresses, address -> clusterConnections.storageService(address).hostId(), connections.executor())
+                        addresses,
+                        address -> clusterConnections.storageService(address).hostId(),
+                        connections.executor())
                 .results()
                 .values();
         return findMembersInRing(Ring.read(remainingNode), step, hostIds).stream()
@@ -74,23 +77,30 @@ final class RingMembership implements NodeMembershipCheck {
                         clusterConnections,
                         member,
                         step.datacenter(),
-                        DatacenterDependencies.describeDependentKeyspaces(cluster, notes, member.datacenter(), remainingNode)));
+                        DatacenterDependencies.describeDependentKeyspaces(
+                                cluster, notes, member.datacenter(), remainingNode)));
     }
 
-    private Outcome removeMember(ClusterConnections clusterConnections, Peer member, String plannedDatacenter, String dependentKeyspaces) {
+    private Outcome removeMember(
+            ClusterConnections clusterConnections, Peer member, String plannedDatacenter, String dependentKeyspaces) {
         if (!member.datacenter().equals(plannedDatacenter) || !dependentKeyspaces.isEmpty()) {
             return new Outcome.Blocked(
                     "Node " + member.address() + " is still in the ring, as a member of " + member.datacenter()
-                            + (dependentKeyspaces.isEmpty() ? "" : ", to which keyspaces are replicated: " + dependentKeyspaces)
+                            + (dependentKeyspaces.isEmpty()
+                                    ? ""
+                                    : ", to which keyspaces are replicated: " + dependentKeyspaces)
                             + ". Run 'nodetool decommission' on it. Convoy deletes it after it has left",
                     BLOCKED_POLL_INTERVAL);
         }
         // The memory pretends that the node was asked before, so that a failed departure is reported instead of being
         // restarted forever.
-        StepMemory<DepartureAttempt> memory = new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
-        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, member.address(), true, memory);
+        StepMemory<DepartureAttempt> memory =
+                new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
+        NodeDeparture.DepartureState state =
+                departure.pollDeparture(clusterConnections, member.address(), true, memory);
         return state.hasFailed()
-                ? new Outcome.Blocked(state.description() + ". Convoy deletes it after it has left the ring", BLOCKED_POLL_INTERVAL)
+                ? new Outcome.Blocked(
+                        state.description() + ". Convoy deletes it after it has left the ring", BLOCKED_POLL_INTERVAL)
                 : Outcome.waiting("Before it is deleted, " + state.description(), POLL_INTERVAL);
     }
 

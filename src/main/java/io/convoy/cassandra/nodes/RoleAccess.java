@@ -29,10 +29,12 @@ final class RoleAccess {
      * Grants or revokes access to {@code datacenter} for every restricted role that may use {@code source}. The outcome
      * is done only when a poll finds nothing left to change.
      */
-    static Outcome updateAccess(ClusterConnections clusterConnections, String source, String datacenter, boolean shouldGrant) {
+    static Outcome updateAccess(
+            ClusterConnections clusterConnections, String source, String datacenter, boolean shouldGrant) {
         CqlNode node = clusterConnections.connectToAnyNode();
-        Set<String> ringDatacenters =
-                Ring.of(clusterConnections, node).peers().stream().map(Peer::datacenter).collect(Collectors.toSet());
+        Set<String> ringDatacenters = Ring.of(clusterConnections, node).peers().stream()
+                .map(Peer::datacenter)
+                .collect(Collectors.toSet());
         if (!ringDatacenters.contains(source) || (shouldGrant && !ringDatacenters.contains(datacenter))) {
             return Outcome.retry("The ring must have both " + source + " and " + datacenter
                     + " to change roles, and has " + new TreeSet<>(ringDatacenters));
@@ -49,7 +51,8 @@ final class RoleAccess {
         }
         for (Map.Entry<String, Set<String>> role : changes.entrySet()) {
             try {
-                node.executeSchemaChange("ALTER ROLE " + Cql.quoteIdentifier(role.getKey()) + " WITH ACCESS TO DATACENTERS "
+                node.executeSchemaChange("ALTER ROLE " + Cql.quoteIdentifier(role.getKey())
+                        + " WITH ACCESS TO DATACENTERS "
                         + role.getValue().stream().map(Cql::quoteString).collect(Collectors.joining(", ", "{", "}")));
             } catch (NodeRefusedException e) {
                 return Outcome.retry(
@@ -64,7 +67,10 @@ final class RoleAccess {
      * because Cassandra rejects their names.
      */
     static Map<String, Set<String>> computeChanges(
-            Map<String, Set<String>> datacentersByRole, Set<String> ringDatacenters, String datacenter, boolean shouldGrant) {
+            Map<String, Set<String>> datacentersByRole,
+            Set<String> ringDatacenters,
+            String datacenter,
+            boolean shouldGrant) {
         Map<String, Set<String>> changes = new TreeMap<>();
         datacentersByRole.forEach((role, datacenters) -> {
             if (datacenters.contains(datacenter) != shouldGrant) {

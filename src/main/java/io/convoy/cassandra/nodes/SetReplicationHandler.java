@@ -9,8 +9,8 @@ import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.ring.SchemaAgreement;
+import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
@@ -59,7 +59,9 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
             // A schema change during a schema disagreement would make the disagreement worse.
             return Outcome.waiting(
                     "Keyspace " + step.keyspace()
-                            + currentReplication.map(replication -> " has " + replication).orElse(" is not listed") + ", but " + disagreement.get(),
+                            + currentReplication
+                                    .map(replication -> " has " + replication)
+                                    .orElse(" is not listed") + ", but " + disagreement.get(),
                     POLL_INTERVAL);
         }
         if (currentReplication.isEmpty()) {
@@ -67,11 +69,16 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
                     ? Outcome.done("Keyspace " + step.keyspace() + " has been dropped, so there is nothing to change")
                     : Outcome.waiting("Keyspace " + step.keyspace() + " has just appeared", POLL_INTERVAL);
         }
-        if (currentReplication.get().equals(targetReplication) || currentReplication.get().equals(step.replication())) {
+        if (currentReplication.get().equals(targetReplication)
+                || currentReplication.get().equals(step.replication())) {
             return Outcome.done("Keyspace " + step.keyspace() + " is replicated as " + currentReplication.get()
                     + ", and all nodes that are up agree on the schema");
         }
-        return alterKeyspace(new SetReplication(step.keyspace(), targetReplication), currentReplication.get(), node, () -> listDownNodes(clusterConnections, ring));
+        return alterKeyspace(
+                new SetReplication(step.keyspace(), targetReplication),
+                currentReplication.get(),
+                node,
+                () -> listDownNodes(clusterConnections, ring));
     }
 
     /**
@@ -84,8 +91,11 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
                 .removeIf(datacenter -> ring.peersIn(datacenter).isEmpty()
                         && cluster.target().stream()
                                 .flatMap(target -> target.datacenters().stream())
-                                .noneMatch(newDatacenter -> newDatacenter.datacenter().name().equals(datacenter)));
-        return plannedReplication.isPerDatacenter() && !factors.isEmpty() ? Replication.perDatacenter(factors) : plannedReplication;
+                                .noneMatch(newDatacenter ->
+                                        newDatacenter.datacenter().name().equals(datacenter)));
+        return plannedReplication.isPerDatacenter() && !factors.isEmpty()
+                ? Replication.perDatacenter(factors)
+                : plannedReplication;
     }
 
     private static List<Peer> listDownNodes(ClusterConnections clusterConnections, Ring ring) {
@@ -112,7 +122,8 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
 
     private static Outcome alterKeyspace(
             SetReplication step, Replication currentReplication, CqlNode node, Supplier<List<Peer>> downNodes) {
-        String description = "ALTER KEYSPACE " + step.keyspace() + " from " + currentReplication + " to " + step.replication();
+        String description =
+                "ALTER KEYSPACE " + step.keyspace() + " from " + currentReplication + " to " + step.replication();
         try {
             node.executeSchemaChange("ALTER KEYSPACE " + Cql.quoteIdentifier(step.keyspace()) + " WITH replication = "
                     + Cql.formatReplication(step.replication()));

@@ -2,8 +2,8 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.settings.EffectiveSettings;
@@ -51,21 +51,28 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         Ring ring = Ring.of(clusterConnections);
         NodeResponses<EffectiveSettings> sourceSettings = NodeResponses.queryAll(
-                ring.peersIn(step.source()).stream().map(Peer::address).toList(), node -> readSettings(clusterConnections, node), connections.executor());
-        if (sourceSettings.results().isEmpty() || ring.peersIn(step.datacenter()).isEmpty()) {
+                ring.peersIn(step.source()).stream().map(Peer::address).toList(),
+                node -> readSettings(clusterConnections, node),
+                connections.executor());
+        if (sourceSettings.results().isEmpty()
+                || ring.peersIn(step.datacenter()).isEmpty()) {
             String silentDatacenter = sourceSettings.results().isEmpty() ? step.source() : step.datacenter();
-            return waitOrBlock("No node of " + silentDatacenter + " answers", sourceSettings.failures().values(), context);
+            return waitOrBlock(
+                    "No node of " + silentDatacenter + " answers",
+                    sourceSettings.failures().values(),
+                    context);
         }
         Map<String, Endpoint> endpoints = ring.cqlEndpoints();
         NodeResponses<Optional<EffectiveSettings>> targetSettings = NodeResponses.queryAll(
                 ring.peersIn(step.datacenter()).stream().map(Peer::address).toList(),
-                node -> step.beforeRoles() && connections.requiresLogin(cluster, Objects.requireNonNull(endpoints.get(node)))
+                node -> step.beforeRoles()
+                                && connections.requiresLogin(cluster, Objects.requireNonNull(endpoints.get(node)))
                         ? Optional.empty()
                         : Optional.of(readSettings(clusterConnections, node)),
                 connections.executor());
 
-        NewNodeSettingsCheck check =
-                new NewNodeSettingsCheck(step, EffectiveSettings.commonOf(sourceSettings.results().values()));
+        NewNodeSettingsCheck check = new NewNodeSettingsCheck(
+                step, EffectiveSettings.commonOf(sourceSettings.results().values()));
         targetSettings.results().forEach((node, settings) -> check.addNode(describeNode(cluster, node), settings));
         if (!targetSettings.failures().isEmpty() && !check.hasCriticalDifferences()) {
             return waitOrBlock(
@@ -81,8 +88,8 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
     }
 
     private static Outcome waitOrBlock(String problem, Collection<String> reasons, StepContext context) {
-        String message =
-                problem + ", so the settings are not checked and the new nodes get no data: " + String.join("; ", reasons);
+        String message = problem + ", so the settings are not checked and the new nodes get no data: "
+                + String.join("; ", reasons);
         return Duration.between(context.attemptStarted(), context.now()).compareTo(LOGIN_GRACE_PERIOD) < 0
                 ? Outcome.waiting(message, POLL_INTERVAL)
                 : new Outcome.Blocked(

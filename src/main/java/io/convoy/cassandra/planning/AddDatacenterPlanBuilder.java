@@ -77,7 +77,8 @@ public final class AddDatacenterPlanBuilder {
     }
 
     /** Builds the plan for nodes that a platform such as Kubernetes starts and stops. */
-    public ChangePlan buildPlan(String fleet, Cluster cluster, Optional<Topology> observedTopology, PlatformPhases platform) {
+    public ChangePlan buildPlan(
+            String fleet, Cluster cluster, Optional<Topology> observedTopology, PlatformPhases platform) {
         return buildPlan(fleet, CassandraClusterMigration.of(cluster, observedTopology), platform);
     }
 
@@ -98,7 +99,8 @@ public final class AddDatacenterPlanBuilder {
     }
 
     List<Fact> collectFacts(CassandraClusterMigration clusterMigration, PlatformPhases platform) {
-        return Stream.concat(platform.facts().stream(), collectFacts(clusterMigration).stream()).toList();
+        return Stream.concat(platform.facts().stream(), collectFacts(clusterMigration).stream())
+                .toList();
     }
 
     private static Overview createOverview(DatacenterMigration migration) {
@@ -106,7 +108,9 @@ public final class AddDatacenterPlanBuilder {
         migration.members().forEach(member -> member.diskFree()
                 .ifPresent(size -> freeSpace.merge(member.datacenter(), size, BinaryOperator.minBy(naturalOrder()))));
         return Overview.of(
-                migration.cluster(), freeSpace, migration.observedTopology().map(Topology::sizeByKeyspace).orElse(Map.of()));
+                migration.cluster(),
+                freeSpace,
+                migration.observedTopology().map(Topology::sizeByKeyspace).orElse(Map.of()));
     }
 
     List<Fact> collectFacts(CassandraClusterMigration clusterMigration) {
@@ -114,8 +118,12 @@ public final class AddDatacenterPlanBuilder {
     }
 
     private List<PlannedStep> createSteps(CassandraClusterMigration clusterMigration, NodeLifecycleSteps nodeSteps) {
-        List<StepDraft> drafts = new ArrayList<>(new SafetyPhase(clusterMigration.firstMigration(), policy).draftSteps(nodeSteps.preparationSteps()));
-        clusterMigration.datacenterMigrations().forEach(migration -> drafts.addAll(new ProvisionPhase(migration, policy).createSteps(nodeSteps.startSteps(migration))));
+        List<StepDraft> drafts = new ArrayList<>(
+                new SafetyPhase(clusterMigration.firstMigration(), policy).draftSteps(nodeSteps.preparationSteps()));
+        clusterMigration
+                .datacenterMigrations()
+                .forEach(migration -> drafts.addAll(
+                        new ProvisionPhase(migration, policy).createSteps(nodeSteps.startSteps(migration))));
         Optional<Topology> topology = clusterMigration.firstMigration().observedTopology();
         for (DatacenterMigration plannedMigration : clusterMigration.datacenterMigrations()) {
             DatacenterMigration migration = plannedMigration.withTopology(topology);
@@ -129,7 +137,9 @@ public final class AddDatacenterPlanBuilder {
             topology = TopologyProjection.projectAfterRebuild(migration);
         }
         drafts.addAll(createDepartureSteps(clusterMigration.replacingMigrations(), topology, nodeSteps));
-        clusterMigration.datacenterMigrations().stream().map(this::createForgetRebuildStep).forEach(drafts::add);
+        clusterMigration.datacenterMigrations().stream()
+                .map(this::createForgetRebuildStep)
+                .forEach(drafts::add);
         drafts.addAll(nodeSteps.aftercareSteps());
         if (SafetyPhase.hasReaper(clusterMigration.firstMigration())) {
             drafts.add(createResumeRepairsStep(clusterMigration.firstMigration()));
@@ -146,7 +156,8 @@ public final class AddDatacenterPlanBuilder {
      *
      * @param fullTopology the expected ring after all new datacenters have been filled
      */
-    private List<StepDraft> createDepartureSteps(List<DatacenterMigration> migrations, Optional<Topology> fullTopology, NodeLifecycleSteps nodeSteps) {
+    private List<StepDraft> createDepartureSteps(
+            List<DatacenterMigration> migrations, Optional<Topology> fullTopology, NodeLifecycleSteps nodeSteps) {
         if (migrations.isEmpty()) {
             return List.of();
         }
@@ -172,8 +183,9 @@ public final class AddDatacenterPlanBuilder {
                         "Have Reaper repair again, by way of " + remainingDatacenter,
                         new ResumeRepairs(remainingDatacenter),
                         policy.rates().schemaChange())
-                .withReason("Reaper keeps the contact points that it was once given. If they leave, it repairs no more and"
-                        + " tells nobody.");
+                .withReason(
+                        "Reaper keeps the contact points that it was once given. If they leave, it repairs no more and"
+                                + " tells nobody.");
         return migration.replacesSource()
                 ? draft.notUndone("This step comes after the point of no return.")
                 : draft.undoneBy(new PauseRepairs(), "Repairs would get in the way of nodes that leave.");
@@ -186,8 +198,9 @@ public final class AddDatacenterPlanBuilder {
                         "Clear the rebuild history of the new nodes",
                         new ForgetRebuild(migration.targetName()),
                         policy.rates().schemaChange())
-                .withReason("Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently"
-                        + " skip these ranges.")
+                .withReason(
+                        "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently"
+                                + " skip these ranges.")
                 .notUndone("The list is not needed once the rebuild is done.");
     }
 }

@@ -30,7 +30,8 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
     private final TopologySource topologySource;
     private final AddDatacenterPlanBuilder planBuilder;
 
-    AddDatacenterPlanner(TopologySource topologySource, PlanningSettings settings, ComparisonSettings comparisonSettings) {
+    AddDatacenterPlanner(
+            TopologySource topologySource, PlanningSettings settings, ComparisonSettings comparisonSettings) {
         this.topologySource = topologySource;
         this.planBuilder = new AddDatacenterPlanBuilder(comparisonSettings.applyTo(settings.policy()));
     }
@@ -62,7 +63,11 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
 
     @Override
     public Optional<List<String>> describeClients(Cluster cluster) {
-        return observeCluster(cluster).firstMigration().observedTopology().map(Topology::clients).map(AddDatacenterPlanner::describeClients);
+        return observeCluster(cluster)
+                .firstMigration()
+                .observedTopology()
+                .map(Topology::clients)
+                .map(AddDatacenterPlanner::describeClients);
     }
 
     /** Returns one line for each combination of role and driver, with the addresses from which it connects. */

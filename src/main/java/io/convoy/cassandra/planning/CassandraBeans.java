@@ -1,9 +1,9 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.link.CassandraLogins;
 import io.convoy.cassandra.link.CassandraSettings;
 import io.convoy.cassandra.link.CredentialResolver;
-import io.convoy.cassandra.link.CassandraLogins;
 import io.convoy.cassandra.link.PlatformDirectories;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.PreflightChecks;
@@ -23,12 +23,18 @@ final class CassandraBeans {
     @Produces
     @Singleton
     CassandraConnections createConnections(
-            PlanningSettings planningSettings, CassandraSettings settings, PlanService plans, @All List<PlatformNodeDirectory> directories) {
+            PlanningSettings planningSettings,
+            CassandraSettings settings,
+            PlanService plans,
+            @All List<PlatformNodeDirectory> directories) {
         PlanningPolicy policy = planningSettings.policy();
         CassandraLogins.OwnRole ownRole = new CassandraLogins.OwnRole(policy.superuser(), policy.password());
         CredentialResolver credentials = new CredentialResolver(System::getenv, Set.of(policy.password()));
         CassandraLogins logins = new CassandraLogins(
-                credentials, ownRole, cluster -> !plans.listApprovals(cluster).isEmpty(), new PlatformDirectories(directories));
+                credentials,
+                ownRole,
+                cluster -> !plans.listApprovals(cluster).isEmpty(),
+                new PlatformDirectories(directories));
         return new CassandraConnections(logins, settings.timeouts(), settings.jumpCommands());
     }
 

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.planning;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.model.ClientConsistencyUsage;
@@ -12,7 +13,6 @@ import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;
@@ -52,20 +52,24 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
         return evaluateUsage(
                 step,
                 ring.addresses(),
-                clusterConnections.sampleClientUsage(ring.addresses(), connections.executor()).excludingTools(tools),
+                clusterConnections
+                        .sampleClientUsage(ring.addresses(), connections.executor())
+                        .excludingTools(tools),
                 context);
     }
 
-    static Outcome evaluateUsage(CheckConsistency step, Collection<String> nodes, ClientConsistencyUsage clientUsage, StepContext context) {
+    static Outcome evaluateUsage(
+            CheckConsistency step, Collection<String> nodes, ClientConsistencyUsage clientUsage, StepContext context) {
         if (!clientUsage.isKnown()) {
             return Outcome.waiting("Client requests were counted once; the second count follows", POLL_INTERVAL);
         }
-        Optional<Outcome> transactionObjection = step.allAtOnce() ? Optional.empty() : objectToTransactions(clientUsage, context);
+        Optional<Outcome> transactionObjection =
+                step.allAtOnce() ? Optional.empty() : objectToTransactions(clientUsage, context);
         if (transactionObjection.isPresent()) {
             return transactionObjection.get();
         }
-        List<Finding> findings =
-                ClientChecks.checkCrossDatacenterLevels(clientUsage, step.datacenter()).toList();
+        List<Finding> findings = ClientChecks.checkCrossDatacenterLevels(clientUsage, step.datacenter())
+                .toList();
         String blockers = findings.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .map(PreflightHandler::describeFinding)
@@ -97,7 +101,9 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
                                 "transactions",
                                 keyspace,
                                 "Its replicas have counted "
-                                        + Plurals.format(clientUsage.preparesByKeyspace().getOrDefault(keyspace, 0L), "Paxos round")
+                                        + Plurals.format(
+                                                clientUsage.preparesByKeyspace().getOrDefault(keyspace, 0L),
+                                                "Paxos round")
                                         + " since they were started."))
                         .toList(),
                 POLL_INTERVAL);
@@ -116,7 +122,8 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
                 "Lightweight transactions before the cutover",
                 context.now(),
                 "CasPrepareLatency of each keyspace, summed over "
-                        + Plurals.format(clientUsage.totalCounts().size(), "node") + ". A keyspace without any is not listed.",
+                        + Plurals.format(clientUsage.totalCounts().size(), "node")
+                        + ". A keyspace without any is not listed.",
                 List.of("Keyspace", "Paxos rounds", "Treatment"),
                 rows,
                 List.of(
@@ -124,13 +131,14 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
     }
 
     private static Outcome toDoneOutcome(ClientConsistencyUsage clientUsage, List<Finding> findings) {
-        String summary =
-                "The request counters of " + Plurals.format(clientUsage.recentCounts().size(), "node") + ", read twice "
-                        + clientUsage.interval().toSeconds()
-                        + " s apart, show no more requests at QUORUM, SERIAL or ALL than Cassandra itself and tools explain";
+        String summary = "The request counters of "
+                + Plurals.format(clientUsage.recentCounts().size(), "node") + ", read twice "
+                + clientUsage.interval().toSeconds()
+                + " s apart, show no more requests at QUORUM, SERIAL or ALL than Cassandra itself and tools explain";
         return findings.isEmpty()
                 ? Outcome.done(summary)
                 : Outcome.done(
-                        summary, findings.stream().map(PreflightHandler::describeFinding).collect(Collectors.joining(" ")));
+                        summary,
+                        findings.stream().map(PreflightHandler::describeFinding).collect(Collectors.joining(" ")));
     }
 }

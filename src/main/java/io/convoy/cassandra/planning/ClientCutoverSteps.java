@@ -78,7 +78,9 @@ final class ClientCutoverSteps {
                         CutoverPhase.SAMPLE_INTERVAL.multipliedBy(2))
                 .withReason("A transaction at LOCAL_SERIAL does not wait for its commit to reach " + target
                         + ". A commit that a new node missed is still a hint on an old node.")
-                .undoneBy(createFinishTransactions(), "Transactions in " + target + " are finished before clients go back.");
+                .undoneBy(
+                        createFinishTransactions(),
+                        "Transactions in " + target + " are finished before clients go back.");
     }
 
     private StepDraft draftComparisonWhileStopped() {
@@ -102,7 +104,10 @@ final class ClientCutoverSteps {
     }
 
     private StepDraft draftClientMove() {
-        return draftOperatorStep("cutover", "Move all clients from " + source + " to " + target, createMoveClientsGate(source, target))
+        return draftOperatorStep(
+                        "cutover",
+                        "Move all clients from " + source + " to " + target,
+                        createMoveClientsGate(source, target))
                 .withReason("The clients' owners do this: set contact points and local datacenter of every driver to "
                         + target + ". Both datacenters serve requests, so clients can move one by one.")
                 .undoneBy(
@@ -182,7 +187,8 @@ final class ClientCutoverSteps {
     }
 
     private Step createGateOrWebhook(String purpose, String question) {
-        return migration.cluster()
+        return migration
+                .cluster()
                 .target()
                 .flatMap(planned -> planned.cutover())
                 .flatMap(Cutover::webhook)

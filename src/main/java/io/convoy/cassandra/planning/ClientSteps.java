@@ -21,7 +21,8 @@ final class ClientSteps {
      * Returns the check that no client uses the new datacenter yet. It runs once the new nodes accept logins, before
      * the batch's first user keyspace is replicated. Returns empty if the batch has no such keyspace.
      */
-    static Optional<StepDraft> draftEmptyDatacenterCheck(DatacenterMigration migration, boolean isFirstBatch, String phase) {
+    static Optional<StepDraft> draftEmptyDatacenterCheck(
+            DatacenterMigration migration, boolean isFirstBatch, String phase) {
         List<KeyspaceMigration> userKeyspaces = migration.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystem())
                 .toList();
@@ -29,13 +30,16 @@ final class ClientSteps {
             return Optional.empty();
         }
         String target = migration.targetName();
-        boolean followsComparison = !isFirstBatch || userKeyspaces.stream().anyMatch(KeyspaceMigration::isAlreadyExpanded);
+        boolean followsComparison =
+                !isFirstBatch || userKeyspaces.stream().anyMatch(KeyspaceMigration::isAlreadyExpanded);
         return Optional.of(StepDraft.of(
                         phase,
                         "check-empty-" + target,
                         "Check that no client uses " + target + " yet",
                         new CheckEmptyDatacenter(
-                                target, isFirstBatch && migration.sourceSettings().requiresLogin(), followsComparison),
+                                target,
+                                isFirstBatch && migration.sourceSettings().requiresLogin(),
+                                followsComparison),
                         CutoverPhase.SAMPLE_INTERVAL)
                 .withTimeLimit(TIME_LIMIT)
                 .withReason(
@@ -67,14 +71,19 @@ final class ClientSteps {
      * migration replaces a datacenter, because otherwise no client was moved.
      */
     static ProveNoClients createNoClientsProof(String datacenter, DatacenterMigration migration) {
-        Duration quietPeriod = migration.clientQuietPeriod().filter(ignored -> migration.replacesSource()).orElse(CutoverPhase.SAMPLE_INTERVAL);
+        Duration quietPeriod = migration
+                .clientQuietPeriod()
+                .filter(ignored -> migration.replacesSource())
+                .orElse(CutoverPhase.SAMPLE_INTERVAL);
         return new ProveNoClients(datacenter, quietPeriod, Optional.of(true));
     }
 
     /** Extends a step's time limit so that it covers the quiet period of its undo, which has the same limit. */
     static Duration limitWithQuietTime(Duration limit, DatacenterMigration migration) {
-        return limit.plus(
-                migration.clientQuietPeriod().map(quietPeriod -> quietPeriod.multipliedBy(4)).orElse(Duration.ZERO));
+        return limit.plus(migration
+                .clientQuietPeriod()
+                .map(quietPeriod -> quietPeriod.multipliedBy(4))
+                .orElse(Duration.ZERO));
     }
 
     private static StepDraft draftProof(String idPrefix, ProveNoClients step, String rationale) {

@@ -88,8 +88,9 @@ final class CutoverPhase {
                         new DeliverHints(source),
                         SAMPLE_INTERVAL.multipliedBy(4))
                 .withTimeLimit(Duration.ofDays(1))
-                .withReason("If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the"
-                        + " old node leaves.")
+                .withReason(
+                        "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the"
+                                + " old node leaves.")
                 .notUndone("This step changes nothing.");
     }
 

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.planning;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.base.Plurals;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,11 +13,14 @@ final class DatacenterPlanSummary {
     private DatacenterPlanSummary() {}
 
     static String summarizeMigration(CassandraClusterMigration clusterMigration) {
-        String unobservedNotice = clusterMigration.firstMigration().observedTopology().isPresent()
-                ? ""
-                : "A sketch from the inventory alone, because Convoy could not observe the cluster. ";
+        String unobservedNotice =
+                clusterMigration.firstMigration().observedTopology().isPresent()
+                        ? ""
+                        : "A sketch from the inventory alone, because Convoy could not observe the cluster. ";
         return unobservedNotice
-                + clusterMigration.datacenterMigrations().stream().map(DatacenterPlanSummary::describeNewDatacenter).collect(Collectors.joining(" "))
+                + clusterMigration.datacenterMigrations().stream()
+                        .map(DatacenterPlanSummary::describeNewDatacenter)
+                        .collect(Collectors.joining(" "))
                 + describeRetirement(clusterMigration)
                 + describeUnchangedDatacenters(clusterMigration);
     }
@@ -27,7 +30,8 @@ final class DatacenterPlanSummary {
         int nodeCount = migration.targetNodes().size();
         return "Datacenter " + target + " (" + Plurals.format(nodeCount, "node") + ", "
                 + migration.target().provider() + " "
-                + migration.target().region() + ") joins cluster " + migration.cluster().name() + " beside " + migration.source()
+                + migration.target().region() + ") joins cluster "
+                + migration.cluster().name() + " beside " + migration.source()
                 + " ("
                 + Plurals.format(migration.sourceNodes().size(), "node") + "). It gets every keyspace, is filled from "
                 + migration.source()
@@ -35,19 +39,22 @@ final class DatacenterPlanSummary {
     }
 
     private static String describeRetirement(CassandraClusterMigration clusterMigration) {
-        List<String> leavingDatacenters =
-                clusterMigration.replacingMigrations().stream().map(DatacenterMigration::source).toList();
+        List<String> leavingDatacenters = clusterMigration.replacingMigrations().stream()
+                .map(DatacenterMigration::source)
+                .toList();
         if (leavingDatacenters.isEmpty()) {
             return " Nothing is removed, and clients continue unchanged.";
         }
-        return " Then the clients move, Convoy checks that none is left, and " + String.join(" and ", leavingDatacenters)
+        return " Then the clients move, Convoy checks that none is left, and "
+                + String.join(" and ", leavingDatacenters)
                 + (leavingDatacenters.size() == 1 ? " leaves. Until then both" : " leave. Until then all")
                 + " datacenters serve requests and every step can be rolled back.";
     }
 
     private static String describeUnchangedDatacenters(CassandraClusterMigration clusterMigration) {
-        Set<String> sources =
-                clusterMigration.datacenterMigrations().stream().map(DatacenterMigration::source).collect(Collectors.toSet());
+        Set<String> sources = clusterMigration.datacenterMigrations().stream()
+                .map(DatacenterMigration::source)
+                .collect(Collectors.toSet());
         List<String> unchangedDatacenters = clusterMigration.firstMigration().existingDatacenters().stream()
                 .filter(datacenter -> !sources.contains(datacenter))
                 .toList();

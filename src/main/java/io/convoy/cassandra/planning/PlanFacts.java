@@ -34,13 +34,18 @@ public final class PlanFacts {
         DatacenterMigration migration = clusterMigration.firstMigration();
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("observed", migration.observedTopology().isPresent() ? "yes" : "no", Weight.BINDING));
-        clusterMigration.datacenterMigrations().forEach(datacenterMigration -> addTargetFacts(datacenterMigration, facts));
-        migration.clientQuietPeriod()
+        clusterMigration
+                .datacenterMigrations()
+                .forEach(datacenterMigration -> addTargetFacts(datacenterMigration, facts));
+        migration
+                .clientQuietPeriod()
                 .ifPresent(quiet -> facts.add(new Fact("clients.quiet", DurationText.format(quiet), Weight.BINDING)));
         migration.observedTopology().ifPresent(topology -> {
             addSoftwareFacts(migration, topology, facts);
             addMemberFacts(migration, facts);
-            clusterMigration.datacenterMigrations().forEach(datacenterMigration -> addDataSizeFact(datacenterMigration, facts));
+            clusterMigration
+                    .datacenterMigrations()
+                    .forEach(datacenterMigration -> addDataSizeFact(datacenterMigration, facts));
             addKeyspaceFacts(topology, facts);
             if (migration.hasTransactions()) {
                 facts.add(new Fact("clients.transactions", "lightweight transactions", Weight.BINDING));
@@ -114,14 +119,17 @@ public final class PlanFacts {
         String versions =
                 migration.members().map(RingMember::version).distinct().sorted().collect(Collectors.joining(", "));
         facts.add(new Fact("cluster.versions", versions, Weight.REVIEW));
-        boolean hasSchemaAgreement = RingChecks.groupNodesBySchemaVersion(topology).size() == 1;
-        facts.add(new Fact("cluster.schema", hasSchemaAgreement ? "one version" : "several versions", Weight.INFORMATIVE));
+        boolean hasSchemaAgreement =
+                RingChecks.groupNodesBySchemaVersion(topology).size() == 1;
+        facts.add(new Fact(
+                "cluster.schema", hasSchemaAgreement ? "one version" : "several versions", Weight.INFORMATIVE));
     }
 
     private static void addMemberFacts(DatacenterMigration migration, List<Fact> facts) {
-        migration.members()
-                .map(member ->
-                        new Fact(NODE_PREFIX + member.address(), member.datacenter() + " " + member.rack(), Weight.BINDING))
+        migration
+                .members()
+                .map(member -> new Fact(
+                        NODE_PREFIX + member.address(), member.datacenter() + " " + member.rack(), Weight.BINDING))
                 .forEach(facts::add);
     }
 

@@ -75,7 +75,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                 .filter(keyspace -> !keyspace.isSystemAuth())
                 .map(this::draftReplicationHold)
                 .forEach(steps::add);
-        firstMigration.newDatacenters().stream().map(PlatformNodeSteps::draftNoNodesCheck).forEach(steps::add);
+        firstMigration.newDatacenters().stream()
+                .map(PlatformNodeSteps::draftNoNodesCheck)
+                .forEach(steps::add);
         steps.addAll(platform.startSteps());
         return steps;
     }
@@ -97,7 +99,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     /** Returns the retirement steps for the last migration only, because all old datacenters are deleted together. */
     @Override
     public List<StepDraft> retirementSteps(DatacenterMigration migration) {
-        DatacenterMigration lastMigration = clusterMigration.datacenterMigrations().get(clusterMigration.datacenterMigrations().size() - 1);
+        DatacenterMigration lastMigration = clusterMigration
+                .datacenterMigrations()
+                .get(clusterMigration.datacenterMigrations().size() - 1);
         return migration.targetName().equals(lastMigration.targetName()) ? platform.retireSteps() : List.of();
     }
 
@@ -110,7 +114,11 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     public Optional<List<StepDraft>> customFillSteps(DatacenterMigration migration) {
         return platform.rebuildPlanner()
                 .map(rebuildPlanner -> rebuildPlanner.planRebuild(new DatacenterRebuildInput(
-                        migration.targetName(), migration.source(), findFilledSibling(migration), countReplicasByKeyspace(migration), rates.estimateRebuild(migration))));
+                        migration.targetName(),
+                        migration.source(),
+                        findFilledSibling(migration),
+                        countReplicasByKeyspace(migration),
+                        rates.estimateRebuild(migration))));
     }
 
     /**
@@ -121,16 +129,18 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
         String firstTarget = firstMigration.targetName();
         boolean firstHasAllKeyspaces = observedKeyspaces(migration)
                 .map(Keyspace::replication)
-                .allMatch(replication -> replication.replicasIn(migration.source()) == 0 || replication.replicasIn(firstTarget) > 0);
+                .allMatch(replication ->
+                        replication.replicasIn(migration.source()) == 0 || replication.replicasIn(firstTarget) > 0);
         return firstHasAllKeyspaces && !isFirst(migration) ? Optional.of(firstTarget) : Optional.empty();
     }
 
     private static Map<String, Integer> countReplicasByKeyspace(DatacenterMigration migration) {
         Map<String, Integer> replicas = new HashMap<>();
         observedKeyspaces(migration).forEach(keyspace -> replicas.put(keyspace.name(), 0));
-        migration.keyspaces()
-                .forEach(keyspace ->
-                        replicas.put(keyspace.name(), keyspace.expandedReplication().replicasIn(migration.targetName())));
+        migration
+                .keyspaces()
+                .forEach(keyspace -> replicas.put(
+                        keyspace.name(), keyspace.expandedReplication().replicasIn(migration.targetName())));
         replicas.keySet().removeIf(name -> OperatorReplication.isManagedByOperator(name, migration));
         return replicas;
     }
@@ -159,7 +169,8 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                         "Check that no node of " + target + " is in the ring",
                         new LeaveDatacenter(target),
                         SafetyPhase.CHECK_DURATION)
-                .withReason("Nodes that an earlier attempt has left in the ring would own ranges without having any data.")
+                .withReason(
+                        "Nodes that an earlier attempt has left in the ring would own ranges without having any data.")
                 .undoneBy(
                         new LeaveDatacenter(target),
                         "Nodes on Kubernetes are stopped without leaving the ring. They are removed from it here.");

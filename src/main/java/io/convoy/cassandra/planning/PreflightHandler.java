@@ -1,5 +1,6 @@
 package io.convoy.cassandra.planning;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.ring.Topology;
@@ -7,7 +8,6 @@ import io.convoy.cassandra.ring.TopologySource;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.Preflight;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;
@@ -42,7 +42,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
     @Override
     public Outcome advance(Preflight step, StepContext context) {
         Topology topology = topologySource.observe(context.cluster());
-        CassandraClusterMigration clusterMigration = CassandraClusterMigration.of(context.cluster(), Optional.of(topology));
+        CassandraClusterMigration clusterMigration =
+                CassandraClusterMigration.of(context.cluster(), Optional.of(topology));
         List<Finding> findings = checks.collectFindings(clusterMigration);
         String blockers = findings.stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -54,7 +55,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
         // The new nodes are skipped: neither clients nor Convoy can log in to them before they have a replica of
         // system_auth.
         boolean wereAllSampledTwice = topology.members().stream()
-                .filter(member -> !clusterMigration.firstMigration().newDatacenters().contains(member.datacenter()))
+                .filter(member ->
+                        !clusterMigration.firstMigration().newDatacenters().contains(member.datacenter()))
                 .allMatch(member -> topology.clientUsage().recentCounts().containsKey(member.address()));
         if (!wereAllSampledTwice) {
             return Outcome.waiting("Client requests were counted once; the second count follows", POLL_INTERVAL);
@@ -62,7 +64,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
         String summary = "Saw " + Plurals.format(topology.members().size(), "node") + ", "
                 + Plurals.format(topology.keyspaces().size(), "replicated keyspace") + " and no blocker";
         return new Outcome.Done(Stream.concat(
-                        Stream.of(summary), findings.stream().map(finding -> finding.severity() + ": " + describeFinding(finding)))
+                        Stream.of(summary),
+                        findings.stream().map(finding -> finding.severity() + ": " + describeFinding(finding)))
                 .toList());
     }
 

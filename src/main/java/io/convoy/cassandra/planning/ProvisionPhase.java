@@ -49,9 +49,10 @@ final class ProvisionPhase {
                         "Wait until all nodes of " + target + " are in the ring",
                         new JoinDatacenter(target, nodesPerRack),
                         rates.nodeJoin().multipliedBy(migration.targetNodes().size()))
-                .withReason("Replication may change only when every node of the new datacenter owns its ranges and agrees"
-                        + " on the schema. A node that joins later would own ranges that count as copied but"
-                        + " are not.");
+                .withReason(
+                        "Replication may change only when every node of the new datacenter owns its ranges and agrees"
+                                + " on the schema. A node that joins later would own ranges that count as copied but"
+                                + " are not.");
     }
 
     private StepDraft withDecommissionUndo(StepDraft joinStep) {

@@ -1,10 +1,10 @@
 package io.convoy.cassandra.planning;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.TargetSettings;
 import io.convoy.cassandra.preflight.WorkRates;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
@@ -65,7 +65,8 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
         String target = migration.targetName();
         TargetSettings settings = new TargetSettings(migration);
         String version = settings.version();
-        Duration expected = rates.nodeStart().multipliedBy(migration.targetNodes().size());
+        Duration expected =
+                rates.nodeStart().multipliedBy(migration.targetNodes().size());
         return StepDraft.of(
                         ProvisionPhase.PHASE,
                         "provision-" + target,
@@ -83,7 +84,8 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
                                 + " auto_bootstrap is off, because the data is copied later, range by range, from replicas that Convoy"
                                 + " chooses. Each node has its own initial_token, so the ring is balanced in any order of starts.")
                 .undoneBy(
-                        new RetireNodes(target, SOFTWARE, version, migration.targetNodes(), toPortMap(settings.targetPort())),
+                        new RetireNodes(
+                                target, SOFTWARE, version, migration.targetNodes(), toPortMap(settings.targetPort())),
                         "The data must be deleted too: a later attempt would skip the ranges that a node has listed as"
                                 + " copied, and deleted rows could come back.");
     }
@@ -100,7 +102,11 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
                         "retire-" + migration.source(),
                         "Stop and delete the " + Plurals.format(nodes.size(), "node") + " of " + migration.source(),
                         new RetireNodes(
-                                migration.source(), SOFTWARE, settings.sourceVersion(), nodes, toPortMap(settings.sourcePort())),
+                                migration.source(),
+                                SOFTWARE,
+                                settings.sourceVersion(),
+                                nodes,
+                                toPortMap(settings.sourcePort())),
                         rates.nodeStart())
                 .withReason("A decommissioned node's process keeps running and must be stopped. If it were ever started"
                         + " again with its data, it would come back with outdated rows.")

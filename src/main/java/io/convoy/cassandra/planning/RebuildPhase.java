@@ -84,20 +84,26 @@ final class RebuildPhase {
                                 rates.chooseRebuildConcurrency(migration),
                                 migration.throttle().map(ByteSize::bytes)),
                         rates.estimateRebuild(migration))
-                .withReason("A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
-                        + " rows that only a quorum had. Here each new replica of a range reads from a"
-                        + " different replica of the source, so that whatever a quorum of "
-                        + migration.source() + " had before the copy, a quorum read in "
-                        + target
-                        + " finds. If a new node misses a write during the copy, only the later comparison"
-                        + " finds it. " + rates.explainRebuildEstimate(migration))
+                .withReason(
+                        "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
+                                + " rows that only a quorum had. Here each new replica of a range reads from a"
+                                + " different replica of the source, so that whatever a quorum of "
+                                + migration.source() + " had before the copy, a quorum read in "
+                                + target
+                                + " finds. If a new node misses a write during the copy, only the later comparison"
+                                + " finds it. " + rates.explainRebuildEstimate(migration))
                 .undoneBy(
                         new DeliverHints(target),
                         "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas.");
     }
 
     private StepDraft draftSchemaRelease() {
-        return StepDraft.of("release", "release-schema", "Allow DROP and TRUNCATE again", new ReleaseSchema(), EXPECTED_FREEZE_TIME)
+        return StepDraft.of(
+                        "release",
+                        "release-schema",
+                        "Allow DROP and TRUNCATE again",
+                        new ReleaseSchema(),
+                        EXPECTED_FREEZE_TIME)
                 .withReason("Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both"
                         + " datacenters.")
                 .notUndone("A rollback streams nothing, so it needs no freeze.");
@@ -116,15 +122,17 @@ final class RebuildPhase {
                                 policy.findSamplePercentages(migration),
                                 Optional.empty()),
                         rates.estimateComparison(migration))
-                .withReason("A successful rebuild does not prove that the data is complete: it reads one replica of each"
-                        + " range, and reports success even when it streamed nothing. system_distributed and"
-                        + " system_traces are left out, because every repair writes to them. "
-                        + rates.explainComparisonEstimate(migration))
+                .withReason(
+                        "A successful rebuild does not prove that the data is complete: it reads one replica of each"
+                                + " range, and reports success even when it streamed nothing. system_distributed and"
+                                + " system_traces are left out, because every repair writes to them. "
+                                + rates.explainComparisonEstimate(migration))
                 .undoneBy(
                         ClientSteps.createNoClientsProof(target, migration),
                         "This check has nothing to undo. But from here on a rollback removes replicas from " + target
                                 + ", so it first checks that no client is left there.")
-                .withTimeLimit(ClientSteps.limitWithQuietTime(StepDraft.defaultLimit(rates.estimateComparison(migration)), migration));
+                .withTimeLimit(ClientSteps.limitWithQuietTime(
+                        StepDraft.defaultLimit(rates.estimateComparison(migration)), migration));
     }
 
     /**

@@ -78,7 +78,8 @@ final class ReplicationPhase {
         return draft.withReason(explainReplication(keyspace))
                 .undoneBy(
                         new SetReplication(name, keyspace.preparedReplication()),
-                        "Back to " + keyspace.preparedReplication() + "; the copies on the new nodes are deleted with them.");
+                        "Back to " + keyspace.preparedReplication()
+                                + "; the copies on the new nodes are deleted with them.");
     }
 
     /** Returns the replication with one replica in each new datacenter. */
@@ -109,7 +110,8 @@ final class ReplicationPhase {
                         new RepairKeyspace(
                                 keyspace.name(),
                                 Stream.concat(
-                                                migration.allMigrationsOfPlan().stream().map(DatacenterMigration::source),
+                                                migration.allMigrationsOfPlan().stream()
+                                                        .map(DatacenterMigration::source),
                                                 migration.newDatacenters().stream())
                                         .distinct()
                                         .toList()),

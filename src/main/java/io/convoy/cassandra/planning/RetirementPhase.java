@@ -33,8 +33,9 @@ final class RetirementPhase {
      * @param retirementSteps the steps with which the provisioner or platform deletes the nodes
      */
     List<StepDraft> createSteps(List<StepDraft> retirementSteps) {
-        Optional<KeyspaceMigration> systemAuth =
-                migration.keyspaces().stream().filter(KeyspaceMigration::isSystemAuth).findFirst();
+        Optional<KeyspaceMigration> systemAuth = migration.keyspaces().stream()
+                .filter(KeyspaceMigration::isSystemAuth)
+                .findFirst();
         List<StepDraft> steps = new ArrayList<>();
         systemAuth.map(this::draftSystemAuthShrink).ifPresent(steps::add);
         migration.keyspaces().stream()
@@ -49,9 +50,14 @@ final class RetirementPhase {
 
     private StepDraft draftSystemAuthShrink(KeyspaceMigration systemAuth) {
         Replication singleReplica = systemAuth.expandedReplication().withReplicas(migration.source(), 1);
-        return draftReplicationChange("shrink-", "Leave one replica of system_auth in " + migration.source(), systemAuth, singleReplica)
-                .withReason("Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
-                        + " decommission nodes below its replication factor; one replica satisfies both.");
+        return draftReplicationChange(
+                        "shrink-",
+                        "Leave one replica of system_auth in " + migration.source(),
+                        systemAuth,
+                        singleReplica)
+                .withReason(
+                        "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
+                                + " decommission nodes below its replication factor; one replica satisfies both.");
     }
 
     private StepDraft draftKeyspaceWithdrawal(KeyspaceMigration keyspace) {
@@ -70,12 +76,14 @@ final class RetirementPhase {
                         "Remove " + migration.source() + " from the replication of system_auth",
                         systemAuth,
                         systemAuth.finalReplication())
-                .withReason("Cassandra allows this now that no node of " + migration.source() + " is active. Without this step"
+                .withReason("Cassandra allows this now that no node of " + migration.source()
+                        + " is active. Without this step"
                         + " the role 'cassandra' could not log in, because its login reads at QUORUM over both"
                         + " datacenters.");
     }
 
-    private StepDraft draftReplicationChange(String idPrefix, String title, KeyspaceMigration keyspace, Replication replication) {
+    private StepDraft draftReplicationChange(
+            String idPrefix, String title, KeyspaceMigration keyspace, Replication replication) {
         return StepDraft.of(
                         PHASE,
                         idPrefix + keyspace.name(),

@@ -77,9 +77,11 @@ final class SafetyPhase {
     private StepDraft draftPauseRepairs() {
         return StepDraft.of(PREFLIGHT_PHASE, "pause-repairs", "Pause Reaper", new PauseRepairs(), CHECK_DURATION)
                 .withTimeLimit(Duration.ofDays(1))
-                .withReason("A repair keeps a node from rebuilding and slows the copies down, and one of a keyspace whose"
-                        + " replicas are being copied sends the same data twice.")
-                .undoneBy(new ResumeRepairs(migration.source()), "Reaper repairs " + migration.source() + " as before.");
+                .withReason(
+                        "A repair keeps a node from rebuilding and slows the copies down, and one of a keyspace whose"
+                                + " replicas are being copied sends the same data twice.")
+                .undoneBy(
+                        new ResumeRepairs(migration.source()), "Reaper repairs " + migration.source() + " as before.");
     }
 
     private StepDraft draftPreflight() {
@@ -89,8 +91,9 @@ final class SafetyPhase {
                         "Check for blockers",
                         new Preflight(migration.source(), migration.targetName()),
                         CHECK_DURATION)
-                .withReason("Since the review a node may have gone down, a repair may have started or schema versions may"
-                        + " differ. Each of these would break a later step at a worse time.")
+                .withReason(
+                        "Since the review a node may have gone down, a repair may have started or schema versions may"
+                                + " differ. Each of these would break a later step at a worse time.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -102,16 +105,20 @@ final class SafetyPhase {
                         "Create the superuser " + role,
                         new EnsureSuperuser(role, policy.password()),
                         policy.rates().schemaChange())
-                .withReason("The role 'cassandra' logs in with a read at QUORUM over all datacenters, so it is locked out"
-                        + " as soon as one of them is gone. Any other superuser logs in at LOCAL_ONE or"
-                        + " LOCAL_QUORUM.");
+                .withReason(
+                        "The role 'cassandra' logs in with a read at QUORUM over all datacenters, so it is locked out"
+                                + " as soon as one of them is gone. Any other superuser logs in at LOCAL_ONE or"
+                                + " LOCAL_QUORUM.");
         return isExistingSuperuser(role)
                 ? draft.notUndone("The role existed before this plan.")
                 : draft.undoneBy(new DropSuperuser(role), "The role is dropped again.");
     }
 
     private boolean isExistingSuperuser(String role) {
-        return migration.observedTopology().filter(topology -> topology.superusers().contains(role)).isPresent();
+        return migration
+                .observedTopology()
+                .filter(topology -> topology.superusers().contains(role))
+                .isPresent();
     }
 
     private StepDraft draftPerDatacenterReplication(KeyspaceMigration keyspace) {
@@ -125,7 +132,8 @@ final class SafetyPhase {
         if (keyspace.placementUnchanged()) {
             return draft.undoneBy(
                     new SetReplication(keyspace.name(), keyspace.currentReplication()),
-                    "Back to " + keyspace.currentReplication() + ", once the new nodes have left. Every row is where it was.");
+                    "Back to " + keyspace.currentReplication()
+                            + ", once the new nodes have left. Every row is where it was.");
         }
         if (keyspace.isSystemAuth()) {
             return draft.undoneBy(
@@ -163,16 +171,17 @@ final class SafetyPhase {
                                         .map(KeyspaceMigration::name)
                                         .toList()),
                         policy.rates().estimateFileCheck(datacenterMigration))
-                .withReason("The nodes copy whole files without looking into them (stream_entire_sstables), so that what a"
-                        + " disk has damaged would be damaged in " + datacenterMigration.targetName()
-                        + " as well (CASSANDRA-21694). To go without this check, switch that off in their"
-                        + " cassandra.yaml, restart them one by one, and plan again.")
+                .withReason(
+                        "The nodes copy whole files without looking into them (stream_entire_sstables), so that what a"
+                                + " disk has damaged would be damaged in " + datacenterMigration.targetName()
+                                + " as well (CASSANDRA-21694). To go without this check, switch that off in their"
+                                + " cassandra.yaml, restart them one by one, and plan again.")
                 .notUndone("This step changes nothing.");
     }
 
     private static String explainWhyReplicationStays(KeyspaceMigration keyspace) {
-        return "it stays on " + keyspace.preparedReplication() + ", because going back to " + keyspace.currentReplication()
-                + " would move replicas to nodes that lack rows.";
+        return "it stays on " + keyspace.preparedReplication() + ", because going back to "
+                + keyspace.currentReplication() + " would move replicas to nodes that lack rows.";
     }
 
     private Duration estimateRepairDuration(KeyspaceMigration keyspace) {

@@ -42,8 +42,9 @@ final class SettingsSteps {
                         "Check that the nodes of " + target + " own balanced shares",
                         new CheckOwnership(target, new TargetSettings(migration).replicationFactor()),
                         SafetyPhase.CHECK_DURATION)
-                .withReason("A node's tokens cannot be changed once it has data. With few random tokens, the fullest node"
-                        + " stores a multiple of the average.")
+                .withReason(
+                        "A node's tokens cannot be changed once it has data. With few random tokens, the fullest node"
+                                + " stores a multiple of the average.")
                 .notUndone(READ_ONLY_NOTE);
         return List.of(settingsCheck, ownershipCheck);
     }
@@ -53,7 +54,9 @@ final class SettingsSteps {
      * replicated to them.
      */
     static List<StepDraft> draftChecksAfterRoles(DatacenterMigration migration, String phase) {
-        return migration.sourceSettings().requiresLogin() ? List.of(draftFullVerification(migration, phase)) : List.of();
+        return migration.sourceSettings().requiresLogin()
+                ? List.of(draftFullVerification(migration, phase))
+                : List.of();
     }
 
     private static StepDraft draftFullVerification(DatacenterMigration migration, String phase) {
@@ -63,8 +66,9 @@ final class SettingsSteps {
                         "verify-settings-",
                         "Compare the settings of " + migration.targetName() + " with " + migration.source(),
                         false)
-                .withReason("An order is only a request. A node with another authorizer, encryption, size limit or feature"
-                        + " switch would open access, refuse requests or lose writes, so it must not get data.")
+                .withReason(
+                        "An order is only a request. A node with another authorizer, encryption, size limit or feature"
+                                + " switch would open access, refuse requests or lose writes, so it must not get data.")
                 .notUndone(READ_ONLY_NOTE);
     }
 
@@ -76,7 +80,8 @@ final class SettingsSteps {
                 phase,
                 stepIdPrefix + target,
                 title,
-                new VerifySettings(target, migration.source(), settings.plannedSettings(), settings.chosenSettings(), beforeRoles),
+                new VerifySettings(
+                        target, migration.source(), settings.plannedSettings(), settings.chosenSettings(), beforeRoles),
                 SafetyPhase.CHECK_DURATION);
     }
 

@@ -37,7 +37,8 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
         return of(cluster, Optional.empty(), failureReason);
     }
 
-    private static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observedTopology, Optional<String> observationFailure) {
+    private static CassandraClusterMigration of(
+            Cluster cluster, Optional<Topology> observedTopology, Optional<String> observationFailure) {
         CassandraCluster cassandra = cluster.match(Optional::of, kafka -> Optional.<CassandraCluster>empty())
                 .orElseThrow(() -> createRefusal(cluster, "/kind", "it is no Cassandra cluster"));
         List<TargetDatacenter> targetDatacenters =
@@ -69,8 +70,7 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
 
     private static Refusal createRefusal(Cluster cluster, String pointer, String reason) {
         return Refusal.invalid(
-                "Cluster " + cluster.name() + " cannot be planned with " + DatacenterMigration.STRATEGY + ": "
-                        + reason,
+                "Cluster " + cluster.name() + " cannot be planned with " + DatacenterMigration.STRATEGY + ": " + reason,
                 List.of(Problem.at(pointer, reason)));
     }
 
@@ -81,6 +81,8 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
 
     /** Returns the migrations that end with the removal of an old datacenter. */
     public List<DatacenterMigration> replacingMigrations() {
-        return datacenterMigrations.stream().filter(DatacenterMigration::replacesSource).toList();
+        return datacenterMigrations.stream()
+                .filter(DatacenterMigration::replacesSource)
+                .toList();
     }
 }

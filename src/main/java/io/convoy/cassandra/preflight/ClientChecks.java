@@ -47,15 +47,19 @@ public final class ClientChecks {
      *
      * @param localDatacenter the datacenter that the clients belong to
      */
-    public static Stream<Finding> checkCrossDatacenterLevels(ClientConsistencyUsage clientUsage, String localDatacenter) {
+    public static Stream<Finding> checkCrossDatacenterLevels(
+            ClientConsistencyUsage clientUsage, String localDatacenter) {
         return Arrays.stream(CrossDatacenterLevel.values())
                 .filter(level -> !clientUsage.requestsPerMinute(level).isEmpty())
-                .map(level -> describeCrossDatacenterLevel(level, clientUsage.requestsPerMinute(level), localDatacenter));
+                .map(level ->
+                        describeCrossDatacenterLevel(level, clientUsage.requestsPerMinute(level), localDatacenter));
     }
 
-    private static Finding describeCrossDatacenterLevel(CrossDatacenterLevel level, Map<String, Long> requestsPerMinuteByNode, String localDatacenter) {
-        String message = "They use " + level + " (" + (isBlocker(level) ? listNodesWithRates(requestsPerMinuteByNode) : listNodes(requestsPerMinuteByNode)) + "), "
-                + describeRisk(level) + ".";
+    private static Finding describeCrossDatacenterLevel(
+            CrossDatacenterLevel level, Map<String, Long> requestsPerMinuteByNode, String localDatacenter) {
+        String message = "They use " + level + " ("
+                + (isBlocker(level) ? listNodesWithRates(requestsPerMinuteByNode) : listNodes(requestsPerMinuteByNode))
+                + "), " + describeRisk(level) + ".";
         String remedy = "Set these clients to " + suggestLocalLevel(level)
                 + ", with " + localDatacenter
                 + " as their local datacenter. Plan again a minute after the last of them has changed.";
@@ -111,7 +115,8 @@ public final class ClientChecks {
     }
 
     private static Stream<Finding> checkTransactions(DatacenterMigration migration, Topology topology) {
-        return topology.clientUsage().transactionKeyspaces().stream().map(keyspace -> describeTransactionRisk(migration, keyspace));
+        return topology.clientUsage().transactionKeyspaces().stream()
+                .map(keyspace -> describeTransactionRisk(migration, keyspace));
     }
 
     private static Finding describeTransactionRisk(DatacenterMigration migration, String keyspace) {
@@ -139,16 +144,24 @@ public final class ClientChecks {
     }
 
     private static String listNodesWithRates(Map<String, Long> requestsPerMinuteByNode) {
-        return listNodes(requestsPerMinuteByNode, node -> node.getKey() + ": " + describeOrderOfMagnitude(node.getValue()) + " requests a minute");
+        return listNodes(
+                requestsPerMinuteByNode,
+                node -> node.getKey() + ": " + describeOrderOfMagnitude(node.getValue()) + " requests a minute");
     }
 
     private static String listNodes(Map<String, Long> requestsPerMinuteByNode) {
         return listNodes(requestsPerMinuteByNode, Map.Entry::getKey);
     }
 
-    private static String listNodes(Map<String, Long> requestsPerMinuteByNode, Function<Map.Entry<String, Long>, String> formatter) {
-        String listedNodes = requestsPerMinuteByNode.entrySet().stream().limit(MAX_NODES_LISTED).map(formatter).collect(Collectors.joining(", "));
-        return requestsPerMinuteByNode.size() <= MAX_NODES_LISTED ? listedNodes : listedNodes + ", and " + (requestsPerMinuteByNode.size() - MAX_NODES_LISTED) + " more nodes";
+    private static String listNodes(
+            Map<String, Long> requestsPerMinuteByNode, Function<Map.Entry<String, Long>, String> formatter) {
+        String listedNodes = requestsPerMinuteByNode.entrySet().stream()
+                .limit(MAX_NODES_LISTED)
+                .map(formatter)
+                .collect(Collectors.joining(", "));
+        return requestsPerMinuteByNode.size() <= MAX_NODES_LISTED
+                ? listedNodes
+                : listedNodes + ", and " + (requestsPerMinuteByNode.size() - MAX_NODES_LISTED) + " more nodes";
     }
 
     private static String describeOrderOfMagnitude(long count) {

@@ -28,18 +28,19 @@ final class ClientDriverChecks {
     private ClientDriverChecks() {}
 
     static Stream<Finding> describeClients(DatacenterMigration migration, Topology topology) {
-        Set<String> sourceNodes =
-                migration.membersIn(migration.source()).stream().map(RingMember::address).collect(Collectors.toSet());
+        Set<String> sourceNodes = migration.membersIn(migration.source()).stream()
+                .map(RingMember::address)
+                .collect(Collectors.toSet());
         Map<String, List<ClientConnection>> connectionsByClient = topology.clients().stream()
                 .filter(connection -> sourceNodes.contains(connection.node()))
                 .collect(Collectors.groupingBy(ClientConnection::name, TreeMap::new, Collectors.toList()));
         List<Finding> clientFindings = connectionsByClient.values().stream()
-                .map(connections ->
-                        describeClient(migration, connections, topology.clientUsage().tools()))
+                .map(connections -> describeClient(
+                        migration, connections, topology.clientUsage().tools()))
                 .sorted(Comparator.comparing(Finding::severity).reversed())
                 .toList();
-        List<Finding> findings =
-                new ArrayList<>(clientFindings.stream().limit(MAX_CLIENTS_LISTED).toList());
+        List<Finding> findings = new ArrayList<>(
+                clientFindings.stream().limit(MAX_CLIENTS_LISTED).toList());
         if (clientFindings.size() > MAX_CLIENTS_LISTED) {
             findings.add(PreflightCheck.note(
                     "clients",
@@ -50,7 +51,8 @@ final class ClientDriverChecks {
         return findings.stream();
     }
 
-    private static Finding describeClient(DatacenterMigration migration, List<ClientConnection> connections, KnownTools tools) {
+    private static Finding describeClient(
+            DatacenterMigration migration, List<ClientConnection> connections, KnownTools tools) {
         ClientConnection client = connections.get(0);
         String subject = "client " + client.name();
         Set<String> drivers =
@@ -77,7 +79,8 @@ final class ClientDriverChecks {
             case GOCQL ->
                 PreflightCheck.warning(
                         subject,
-                        driverSentence + " With gocql's default policy" + risk + " Convoy cannot see the policy until then.",
+                        driverSentence + " With gocql's default policy" + risk
+                                + " Convoy cannot see the policy until then.",
                         remedyPrefix + "have its owner set " + gocqlRemedy + ".");
             case RUST ->
                 PreflightCheck.warning(
@@ -89,14 +92,17 @@ final class ClientDriverChecks {
                 PreflightCheck.warning(
                         subject,
                         "Its driver sends no name, like older versions of gocql. Without a local datacenter" + risk,
-                        remedyPrefix + "have its owner set " + migration.source() + " as the local datacenter; for gocql, "
-                                + gocqlRemedy + ".");
+                        remedyPrefix + "have its owner set " + migration.source()
+                                + " as the local datacenter; for gocql, " + gocqlRemedy + ".");
             case OTHER ->
                 PreflightCheck.note(
                         subject,
                         driverSentence + " Convoy cannot see its local datacenter or its contact points.",
-                        remedyPrefix + "have its owner check that it names " + migration.source() + " as its local datacenter."
-                                + (migration.replacesSource() ? " At the cutover both change to " + migration.targetName() + "." : ""));
+                        remedyPrefix + "have its owner check that it names " + migration.source()
+                                + " as its local datacenter."
+                                + (migration.replacesSource()
+                                        ? " At the cutover both change to " + migration.targetName() + "."
+                                        : ""));
         };
     }
 }

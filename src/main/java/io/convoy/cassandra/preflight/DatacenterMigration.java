@@ -67,7 +67,9 @@ public record DatacenterMigration(
 
     /** Returns the inventory's options for a keyspace ({@code target.keyspaces}), if it has any. */
     public Optional<KeyspaceOptions> findKeyspaceOptions(String keyspace) {
-        return keyspaceOptions().stream().filter(options -> options.name().equals(keyspace)).findFirst();
+        return keyspaceOptions().stream()
+                .filter(options -> options.name().equals(keyspace))
+                .findFirst();
     }
 
     public List<KeyspaceOptions> keyspaceOptions() {
@@ -81,7 +83,8 @@ public record DatacenterMigration(
      */
     public List<DatacenterMigration> splitIntoBatches() {
         Map<Boolean, Set<String>> namesByFirstBatch = keyspaces().stream()
-                .collect(Collectors.partitioningBy(this::isInFirstBatch, Collectors.mapping(KeyspaceMigration::name, toSet())));
+                .collect(Collectors.partitioningBy(
+                        this::isInFirstBatch, Collectors.mapping(KeyspaceMigration::name, toSet())));
         Set<String> firstBatch = namesByFirstBatch.getOrDefault(true, Set.of());
         Set<String> secondBatch = namesByFirstBatch.getOrDefault(false, Set.of());
         return keyspaceOptions().stream().noneMatch(KeyspaceOptions::first) || secondBatch.isEmpty()
@@ -91,11 +94,14 @@ public record DatacenterMigration(
 
     private boolean isInFirstBatch(KeyspaceMigration keyspace) {
         return keyspace.isSystem()
-                || findKeyspaceOptions(keyspace.name()).filter(KeyspaceOptions::first).isPresent();
+                || findKeyspaceOptions(keyspace.name())
+                        .filter(KeyspaceOptions::first)
+                        .isPresent();
     }
 
     private DatacenterMigration restrictToKeyspaces(Set<String> keyspaces) {
-        return new DatacenterMigration(cluster, targetDatacenter, source, observedTopology, observationFailure, Optional.of(keyspaces));
+        return new DatacenterMigration(
+                cluster, targetDatacenter, source, observedTopology, observationFailure, Optional.of(keyspaces));
     }
 
     /** Returns the number of bytes that each source node may stream per second, if the inventory sets a limit. */
@@ -144,7 +150,8 @@ public record DatacenterMigration(
 
     /** Returns the settings that most source nodes have. */
     public EffectiveSettings sourceSettings() {
-        return observedTopology.map(topology -> topology.configuration().commonSettings(membersIn(source)))
+        return observedTopology
+                .map(topology -> topology.configuration().commonSettings(membersIn(source)))
                 .orElse(EffectiveSettings.UNKNOWN);
     }
 
@@ -161,12 +168,20 @@ public record DatacenterMigration(
     public List<DatacenterMigration> allMigrationsOfPlan() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(datacenter -> new DatacenterMigration(cluster, datacenter, chooseSourceDatacenter(cluster, datacenter), observedTopology, observationFailure, keyspaceFilter))
+                .map(datacenter -> new DatacenterMigration(
+                        cluster,
+                        datacenter,
+                        chooseSourceDatacenter(cluster, datacenter),
+                        observedTopology,
+                        observationFailure,
+                        keyspaceFilter))
                 .toList();
     }
 
     static String chooseSourceDatacenter(CassandraCluster cluster, TargetDatacenter targetDatacenter) {
-        return targetDatacenter.replaces().orElseGet(() -> cluster.datacenters().get(0).name());
+        return targetDatacenter
+                .replaces()
+                .orElseGet(() -> cluster.datacenters().get(0).name());
     }
 
     /** Returns the names of the datacenters that the plan adds. */
@@ -182,7 +197,8 @@ public record DatacenterMigration(
         Stream<String> datacenterNames = observedTopology.isPresent()
                 ? members().map(RingMember::datacenter)
                 : cluster.datacenters().stream().map(Datacenter::name);
-        return datacenterNames.filter(datacenter -> !newDatacenters().contains(datacenter))
+        return datacenterNames
+                .filter(datacenter -> !newDatacenters().contains(datacenter))
                 .distinct()
                 .sorted()
                 .toList();
@@ -206,7 +222,8 @@ public record DatacenterMigration(
         Map<Optional<String>, PlannedNode> inventoryNodesByAddress = inventoryNodes(source)
                 .collect(Collectors.toMap(PlannedNode::address, node -> node, (first, other) -> first));
         return membersIn(source).stream()
-                .map(member -> toPlannedNode(member, Optional.ofNullable(inventoryNodesByAddress.get(Optional.of(member.address())))))
+                .map(member -> toPlannedNode(
+                        member, Optional.ofNullable(inventoryNodesByAddress.get(Optional.of(member.address())))))
                 .toList();
     }
 
@@ -218,7 +235,8 @@ public record DatacenterMigration(
     public List<KeyspaceMigration> keyspaces() {
         return observedTopology.stream()
                 .flatMap(topology -> topology.keyspaces().stream())
-                .filter(keyspace -> keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.name()))
+                .filter(keyspace ->
+                        keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.name()))
                 .map(keyspace -> KeyspaceMigration.of(keyspace, this))
                 .filter(keyspace -> keyspace.preparedReplication().replicasIn(source) > 0)
                 .sorted(KeyspaceMigration.MIGRATION_ORDER)
@@ -226,11 +244,12 @@ public record DatacenterMigration(
     }
 
     public List<String> keyspacesWithViews() {
-        Set<String> migratedKeyspaces = keyspaces().stream().map(KeyspaceMigration::name).collect(Collectors.toSet());
+        Set<String> migratedKeyspaces =
+                keyspaces().stream().map(KeyspaceMigration::name).collect(Collectors.toSet());
         return observedTopology.stream()
                 .flatMap(topology -> topology.keyspaces().stream())
-                .filter(keyspace ->
-                        migratedKeyspaces.contains(keyspace.name()) && !keyspace.viewNames().isEmpty())
+                .filter(keyspace -> migratedKeyspaces.contains(keyspace.name())
+                        && !keyspace.viewNames().isEmpty())
                 .map(Keyspace::name)
                 .toList();
     }
@@ -251,7 +270,11 @@ public record DatacenterMigration(
      * the ring nor the inventory gives a size.
      */
     public ByteSize estimateDataSize() {
-        return new ByteSize(observedTopology.isPresent() ? (long) (observedBytes() * includedDataFraction()) : inventoryBytes()).roundUpToPowerOfTwo();
+        return new ByteSize(
+                        observedTopology.isPresent()
+                                ? (long) (observedBytes() * includedDataFraction())
+                                : inventoryBytes())
+                .roundUpToPowerOfTwo();
     }
 
     /**
@@ -259,10 +282,13 @@ public record DatacenterMigration(
      * sizes, which may be known for only some nodes.
      */
     private double includedDataFraction() {
-        Map<String, ByteSize> sizeByKeyspace = observedTopology.map(Topology::sizeByKeyspace).orElse(Map.of());
-        double totalBytes = sizeByKeyspace.values().stream().mapToLong(ByteSize::bytes).sum();
+        Map<String, ByteSize> sizeByKeyspace =
+                observedTopology.map(Topology::sizeByKeyspace).orElse(Map.of());
+        double totalBytes =
+                sizeByKeyspace.values().stream().mapToLong(ByteSize::bytes).sum();
         double includedBytes = sizeByKeyspace.entrySet().stream()
-                .filter(keyspace -> keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.getKey()))
+                .filter(keyspace ->
+                        keyspaceFilter.isEmpty() || keyspaceFilter.get().contains(keyspace.getKey()))
                 .mapToLong(keyspace -> keyspace.getValue().bytes())
                 .sum();
         return totalBytes == 0 ? 1 : includedBytes / totalBytes;

@@ -67,17 +67,18 @@ final class KeyspaceChecks {
      * commit log, so they are captured a second time.
      */
     private static Stream<Finding> checkChangeDataCapture(DatacenterMigration migration, Topology topology) {
-        return topology.keyspaces().stream().flatMap(keyspace -> listMatchingTables(keyspace, Keyspace.Table::hasCdc).stream()
-                .map(tables -> PreflightCheck.warning(
-                        formatSubject(keyspace.name()),
-                        "Changes of " + tables
-                                + " are captured (CDC). The rebuild sends all of their rows as changes to the new"
-                                + " nodes and fills cdc_raw there. Once it is full, Cassandra refuses writes to these"
-                                + " tables.",
-                        "Set cdc_on_repair_enabled: false on the nodes of " + migration.targetName()
-                                + " until the rebuild is done, if their version has this setting. Otherwise run the"
-                                + " reader of cdc_raw there from the start, and expect every row a second time. Then"
-                                + " approve the plan.")));
+        return topology.keyspaces().stream()
+                .flatMap(keyspace -> listMatchingTables(keyspace, Keyspace.Table::hasCdc).stream()
+                        .map(tables -> PreflightCheck.warning(
+                                formatSubject(keyspace.name()),
+                                "Changes of " + tables
+                                        + " are captured (CDC). The rebuild sends all of their rows as changes to the new"
+                                        + " nodes and fills cdc_raw there. Once it is full, Cassandra refuses writes to these"
+                                        + " tables.",
+                                "Set cdc_on_repair_enabled: false on the nodes of " + migration.targetName()
+                                        + " until the rebuild is done, if their version has this setting. Otherwise run the"
+                                        + " reader of cdc_raw there from the start, and expect every row a second time. Then"
+                                        + " approve the plan.")));
     }
 
     private static Stream<Finding> checkReplicasAlreadyInTarget(DatacenterMigration migration, Topology topology) {
@@ -108,7 +109,9 @@ final class KeyspaceChecks {
                                 "Its replication names " + datacenter
                                         + ", which has no nodes. Cassandra refuses every change that keeps this name.",
                                 "Run ALTER KEYSPACE " + Cql.quoteIdentifier(keyspace.name()) + " WITH replication = "
-                                        + Cql.formatReplication(keyspace.replication().withoutDatacenter(datacenter)) + ", then plan again.")));
+                                        + Cql.formatReplication(
+                                                keyspace.replication().withoutDatacenter(datacenter))
+                                        + ", then plan again.")));
     }
 
     private static Stream<Finding> checkSimpleStrategy(DatacenterMigration migration, Topology topology) {
@@ -119,10 +122,13 @@ final class KeyspaceChecks {
 
     private static Finding describeSimpleStrategyRisk(KeyspaceMigration keyspace) {
         String message = "It is on SimpleStrategy, which ignores datacenters.";
-        String remedyPrefix = "Nothing to do: the plan changes it to " + keyspace.preparedReplication() + " before any node joins";
+        String remedyPrefix =
+                "Nothing to do: the plan changes it to " + keyspace.preparedReplication() + " before any node joins";
         if (keyspace.placementUnchanged()) {
             return PreflightCheck.warning(
-                    formatSubject(keyspace.name()), message, remedyPrefix + "; every row stays on the nodes where it is.");
+                    formatSubject(keyspace.name()),
+                    message,
+                    remedyPrefix + "; every row stays on the nodes where it is.");
         }
         return PreflightCheck.warning(
                 formatSubject(keyspace.name()),
@@ -137,7 +143,8 @@ final class KeyspaceChecks {
     private static Stream<Finding> checkEnoughNodesForReplicas(DatacenterMigration migration, Topology topology) {
         String target = migration.targetName();
         return migration.keyspaces().stream()
-                .filter(keyspace -> keyspace.expandedReplication().replicasIn(target) < keyspace.desiredReplicas(migration))
+                .filter(keyspace ->
+                        keyspace.expandedReplication().replicasIn(target) < keyspace.desiredReplicas(migration))
                 .map(keyspace -> PreflightCheck.warning(
                         formatSubject(keyspace.name()),
                         "It should have " + keyspace.desiredReplicas(migration) + " replicas, and " + target
@@ -148,7 +155,8 @@ final class KeyspaceChecks {
     }
 
     private static Stream<Finding> checkOptionsMatchKeyspaces(DatacenterMigration migration, Topology topology) {
-        Set<String> migratedKeyspaces = migration.keyspaces().stream().map(KeyspaceMigration::name).collect(Collectors.toSet());
+        Set<String> migratedKeyspaces =
+                migration.keyspaces().stream().map(KeyspaceMigration::name).collect(Collectors.toSet());
         return migration.keyspaceOptions().stream()
                 .map(KeyspaceOptions::name)
                 .filter(name -> !migratedKeyspaces.contains(name))
@@ -173,11 +181,13 @@ final class KeyspaceChecks {
                                 + " every node), then plan again."));
     }
 
-    private static Stream<Finding> checkGcGraceSeconds(DatacenterMigration migration, Topology topology, Duration catchUpDuration) {
+    private static Stream<Finding> checkGcGraceSeconds(
+            DatacenterMigration migration, Topology topology, Duration catchUpDuration) {
         Map<String, String> tableListByKeyspace = new TreeMap<>();
-        topology.keyspaces().stream().filter(keyspace -> !keyspace.isSystem()).forEach(keyspace -> listTablesWithShortGcGrace(
-                        keyspace, catchUpDuration)
-                .ifPresent(tableList -> tableListByKeyspace.put(keyspace.name(), tableList)));
+        topology.keyspaces().stream()
+                .filter(keyspace -> !keyspace.isSystem())
+                .forEach(keyspace -> listTablesWithShortGcGrace(keyspace, catchUpDuration)
+                        .ifPresent(tableList -> tableListByKeyspace.put(keyspace.name(), tableList)));
         return tableListByKeyspace.entrySet().stream()
                 .map(entry -> PreflightCheck.warning(
                         formatSubject(entry.getKey()),
@@ -206,7 +216,9 @@ final class KeyspaceChecks {
         }
         String tableList = names.stream().limit(MAX_TABLES_LISTED).collect(Collectors.joining(", "));
         return Optional.of(
-                names.size() <= MAX_TABLES_LISTED ? tableList : tableList + " and " + (names.size() - MAX_TABLES_LISTED) + " more");
+                names.size() <= MAX_TABLES_LISTED
+                        ? tableList
+                        : tableList + " and " + (names.size() - MAX_TABLES_LISTED) + " more");
     }
 
     private static Stream<Finding> noteKeyspacesOutsideSource(DatacenterMigration migration, Topology topology) {
@@ -216,7 +228,8 @@ final class KeyspaceChecks {
                 .filter(keyspace -> keyspace.replication().replicasIn(migration.targetName()) == 0)
                 .map(keyspace -> PreflightCheck.note(
                         formatSubject(keyspace.name()),
-                        "It has no replica in " + migration.source() + ", so it gets none in " + migration.targetName() + ".",
+                        "It has no replica in " + migration.source() + ", so it gets none in " + migration.targetName()
+                                + ".",
                         "Nothing to do, unless clients of " + migration.targetName() + " are to use it."));
     }
 

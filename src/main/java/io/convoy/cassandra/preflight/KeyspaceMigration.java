@@ -22,7 +22,12 @@ import java.util.TreeMap;
  * @param placementUnchanged whether the prepared replication keeps every row on the same nodes as the current one
  */
 public record KeyspaceMigration(
-        String name, Replication currentReplication, Replication preparedReplication, Replication expandedReplication, boolean placementUnchanged, String source) {
+        String name,
+        Replication currentReplication,
+        Replication preparedReplication,
+        Replication expandedReplication,
+        boolean placementUnchanged,
+        String source) {
 
     private static final String REPLICATION_FACTOR_KEY = "replication_factor";
     private static final List<String> FIRST_KEYSPACES = List.of(SYSTEM_AUTH, "system_distributed", "system_traces");
@@ -32,15 +37,20 @@ public record KeyspaceMigration(
      * The order in which keyspaces are migrated: system_auth first, so that every new node can authenticate clients,
      * then the other system keyspaces, the keyspaces of tools, and the user keyspaces.
      */
-    static final Comparator<KeyspaceMigration> MIGRATION_ORDER =
-            Comparator.comparing((KeyspaceMigration keyspace) -> rankInMigrationOrder(keyspace.name)).thenComparing(KeyspaceMigration::name);
+    static final Comparator<KeyspaceMigration> MIGRATION_ORDER = Comparator.comparing(
+                    (KeyspaceMigration keyspace) -> rankInMigrationOrder(keyspace.name))
+            .thenComparing(KeyspaceMigration::name);
 
     static KeyspaceMigration of(Keyspace keyspace, DatacenterMigration migration) {
-        Optional<Replication> operatorReplication = OperatorReplication.findInitialReplication(keyspace.name(), migration);
-        Replication preparedReplication = operatorReplication.orElseGet(() -> computePreparedReplication(keyspace, migration));
-        boolean expandToAllAtOnce = operatorReplication.isPresent() || keyspace.name().equals(SYSTEM_AUTH);
+        Optional<Replication> operatorReplication =
+                OperatorReplication.findInitialReplication(keyspace.name(), migration);
+        Replication preparedReplication =
+                operatorReplication.orElseGet(() -> computePreparedReplication(keyspace, migration));
+        boolean expandToAllAtOnce =
+                operatorReplication.isPresent() || keyspace.name().equals(SYSTEM_AUTH);
         Replication expandedReplication = preparedReplication;
-        for (DatacenterMigration datacenterMigration : expandToAllAtOnce ? migration.allMigrationsOfPlan() : List.of(migration)) {
+        for (DatacenterMigration datacenterMigration :
+                expandToAllAtOnce ? migration.allMigrationsOfPlan() : List.of(migration)) {
             expandedReplication = expandedReplication.withReplicas(
                     datacenterMigration.targetName(),
                     operatorReplication.isPresent()
@@ -52,7 +62,8 @@ public record KeyspaceMigration(
                 keyspace.replication(),
                 preparedReplication,
                 expandedReplication,
-                preparedReplication.equals(keyspace.replication()) || (operatorReplication.isEmpty() && keepsPlacement(keyspace, migration)),
+                preparedReplication.equals(keyspace.replication())
+                        || (operatorReplication.isEmpty() && keepsPlacement(keyspace, migration)),
                 migration.source());
     }
 
@@ -60,11 +71,14 @@ public record KeyspaceMigration(
      * Returns the replication factor for the new datacenter. An existing factor there is kept, because the source
      * datacenter may already have been removed.
      */
-    private static int computeTargetReplicas(String name, Replication preparedReplication, DatacenterMigration migration) {
+    private static int computeTargetReplicas(
+            String name, Replication preparedReplication, DatacenterMigration migration) {
         int existingReplicas = preparedReplication.replicasIn(migration.targetName());
         return existingReplicas > 0
                 ? existingReplicas
-                : Math.min(desiredReplicas(name, preparedReplication, migration), migration.target().nodeCount());
+                : Math.min(
+                        desiredReplicas(name, preparedReplication, migration),
+                        migration.target().nodeCount());
     }
 
     /**
@@ -73,7 +87,10 @@ public record KeyspaceMigration(
     private static int desiredReplicas(String name, Replication preparedReplication, DatacenterMigration migration) {
         return preparedReplication.replicasIn(migration.source()) == 0
                 ? 0
-                : migration.findKeyspaceOptions(name).flatMap(KeyspaceOptions::replicas).orElse(preparedReplication.replicasIn(migration.source()));
+                : migration
+                        .findKeyspaceOptions(name)
+                        .flatMap(KeyspaceOptions::replicas)
+                        .orElse(preparedReplication.replicasIn(migration.source()));
     }
 
     int desiredReplicas(DatacenterMigration migration) {
@@ -108,13 +125,15 @@ public record KeyspaceMigration(
     private static Replication computePreparedReplication(Keyspace keyspace, DatacenterMigration migration) {
         Replication currentReplication = keyspace.replication();
         if (currentReplication.strategy().equals(Replication.SIMPLE)) {
-            return Replication.perDatacenter(replicateToExistingDatacenters(currentReplication.factors().getOrDefault(REPLICATION_FACTOR_KEY, 1), migration));
+            return Replication.perDatacenter(replicateToExistingDatacenters(
+                    currentReplication.factors().getOrDefault(REPLICATION_FACTOR_KEY, 1), migration));
         }
         if (!keyspace.name().equals(SYSTEM_AUTH) || !currentReplication.isPerDatacenter()) {
             return currentReplication;
         }
         // Cassandra refuses any change of system_auth that leaves out a datacenter with active nodes.
-        Map<String, Integer> factors = replicateToExistingDatacenters(currentReplication.replicasIn(migration.source()), migration);
+        Map<String, Integer> factors =
+                replicateToExistingDatacenters(currentReplication.replicasIn(migration.source()), migration);
         factors.putAll(currentReplication.factors());
         return Replication.perDatacenter(factors);
     }

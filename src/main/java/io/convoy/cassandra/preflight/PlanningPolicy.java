@@ -17,7 +17,10 @@ import java.util.TreeMap;
  *     environment that is not listed
  */
 public record PlanningPolicy(
-        String superuser, SecretReference password, WorkRates rates, Map<Environment, Integer> comparedPercentByEnvironment) {
+        String superuser,
+        SecretReference password,
+        WorkRates rates,
+        Map<Environment, Integer> comparedPercentByEnvironment) {
 
     public PlanningPolicy {
         comparedPercentByEnvironment = Map.copyOf(comparedPercentByEnvironment);
@@ -34,10 +37,14 @@ public record PlanningPolicy(
      */
     public Optional<Map<String, Integer>> findSamplePercentages(DatacenterMigration migration) {
         Map<String, Integer> percentByKeyspace = new TreeMap<>();
-        int defaultPercent = comparedPercentByEnvironment.getOrDefault(migration.cluster().environment(), 100);
+        int defaultPercent =
+                comparedPercentByEnvironment.getOrDefault(migration.cluster().environment(), 100);
         migration.comparedKeyspaces().forEach(keyspace -> {
             boolean isUserKeyspace = !keyspace.startsWith("system_");
-            int percent = migration.findKeyspaceOptions(keyspace).flatMap(KeyspaceOptions::percent).orElse(isUserKeyspace ? defaultPercent : 100);
+            int percent = migration
+                    .findKeyspaceOptions(keyspace)
+                    .flatMap(KeyspaceOptions::percent)
+                    .orElse(isUserKeyspace ? defaultPercent : 100);
             if (percent < 100) {
                 percentByKeyspace.put(keyspace, percent);
             }

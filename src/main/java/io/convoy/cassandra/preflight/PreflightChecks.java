@@ -38,7 +38,8 @@ public final class PreflightChecks {
 
     /** Checks one datacenter migration and returns the findings, most severe first. */
     public List<Finding> collectFindings(DatacenterMigration migration) {
-        List<Finding> findings = new ArrayList<>(migration.observedTopology()
+        List<Finding> findings = new ArrayList<>(migration
+                .observedTopology()
                 .map(topology -> checks.stream()
                         .flatMap(check -> check.evaluate(migration, topology))
                         .toList())

@@ -1,11 +1,11 @@
 package io.convoy.cassandra.preflight;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.model.AddressOrder;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.Finding;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +52,8 @@ public final class RingChecks {
         }
         return Stream.of(PreflightCheck.blocker(
                 "datacenter " + migration.source(),
-                "No node of the ring is in it. The ring has " + String.join(", ", migration.existingDatacenters()) + ".",
+                "No node of the ring is in it. The ring has " + String.join(", ", migration.existingDatacenters())
+                        + ".",
                 "Correct the datacenter's name in the inventory (names are case-sensitive), or remove the target if"
                         + " the move is done."));
     }
@@ -61,7 +62,8 @@ public final class RingChecks {
         if (isJmxUnreachableOnAllNodes(migration, topology)) {
             return Stream.empty();
         }
-        return migration.members()
+        return migration
+                .members()
                 .filter(member -> !member.isUp())
                 .map(member -> PreflightCheck.blocker(
                         formatNodeSubject(member),
@@ -76,21 +78,26 @@ public final class RingChecks {
      * without it no node may be reported as down.
      */
     private static boolean isJmxUnreachableOnAllNodes(DatacenterMigration migration, Topology topology) {
-        return migration.members()
+        return migration
+                .members()
                 .allMatch(member -> topology.configuration().jmxFailures().containsKey(member.address()));
     }
 
     private static Stream<Finding> checkNodesNormal(DatacenterMigration migration, Topology topology) {
         boolean jmxUnreachable = isJmxUnreachableOnAllNodes(migration, topology);
-        return migration.members()
+        return migration
+                .members()
                 .filter(member -> member.isUp() || jmxUnreachable)
                 .filter(member -> !STABLE_MODES.contains(member.mode()))
-                .map(member -> member.mode().equals(UNREACHABLE) ? describeJmxFailure(member, topology) : describeAbnormalMode(member));
+                .map(member -> member.mode().equals(UNREACHABLE)
+                        ? describeJmxFailure(member, topology)
+                        : describeAbnormalMode(member));
     }
 
     private static Finding describeJmxFailure(RingMember member, Topology topology) {
         ClusterConfiguration configuration = topology.configuration();
-        String messagePrefix = member.isUp() || configuration.settings().containsKey(member.address()) ? "It is up, but its" : "Its";
+        String messagePrefix =
+                member.isUp() || configuration.settings().containsKey(member.address()) ? "It is up, but its" : "Its";
         return PreflightCheck.blocker(
                 formatNodeSubject(member),
                 messagePrefix + " JMX does not answer Convoy."
@@ -176,7 +183,8 @@ public final class RingChecks {
 
     private static Stream<Finding> checkInventoryMatchesRing(DatacenterMigration migration, Topology topology) {
         return migration.existingDatacenters().stream()
-                .flatMap(datacenter -> compareNodeCount(migration, datacenter, inventoryDatacenter -> inventoryDatacenter.nodeCount()));
+                .flatMap(datacenter -> compareNodeCount(
+                        migration, datacenter, inventoryDatacenter -> inventoryDatacenter.nodeCount()));
     }
 
     private static Stream<Finding> compareNodeCount(
@@ -184,13 +192,15 @@ public final class RingChecks {
             String datacenter,
             Function<io.convoy.inventory.model.Datacenter, Integer> nodeCounter) {
         int ringNodeCount = migration.membersIn(datacenter).size();
-        int inventoryNodeCount = migration.cluster().findDatacenter(datacenter).map(nodeCounter).orElse(0);
+        int inventoryNodeCount =
+                migration.cluster().findDatacenter(datacenter).map(nodeCounter).orElse(0);
         if (ringNodeCount == inventoryNodeCount) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.warning(
                 "datacenter " + datacenter,
-                "The ring has " + Plurals.format(ringNodeCount, "node") + " in it, the inventory " + inventoryNodeCount + ".",
+                "The ring has " + Plurals.format(ringNodeCount, "node") + " in it, the inventory " + inventoryNodeCount
+                        + ".",
                 "Correct the inventory ('convoy import --discover' reads the ring). The plan uses what the"
                         + " ring says."));
     }

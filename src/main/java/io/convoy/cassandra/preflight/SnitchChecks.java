@@ -45,7 +45,8 @@ final class SnitchChecks {
                 : Stream.of(PreflightCheck.warning(
                         SUBJECT,
                         "Convoy does not know " + snitch + ".",
-                        "Make sure that it will place the new nodes in " + migration.targetName() + " and in their racks."));
+                        "Make sure that it will place the new nodes in " + migration.targetName()
+                                + " and in their racks."));
     }
 
     private static Finding warnOfCloudSnitch(String snitch) {

@@ -55,7 +55,8 @@ final class SoftwareChecks {
 
     private static Stream<Finding> checkVersionsMatch(DatacenterMigration migration, Topology topology) {
         Optional<String> targetVersion = Provisioning.of(migration.cluster()).version();
-        List<String> versions = migration.members()
+        List<String> versions = migration
+                .members()
                 .filter(member -> !(migration.newDatacenters().contains(member.datacenter())
                         && targetVersion.equals(Optional.of(member.version()))))
                 .map(RingMember::version)
@@ -75,7 +76,8 @@ final class SoftwareChecks {
                         "The cluster runs " + version + ", the inventory says "
                                 + migration.cluster().version() + ".",
                         "Correct the inventory; the new nodes get "
-                                + targetVersion.map(newVersion -> newVersion + ".")
+                                + targetVersion
+                                        .map(newVersion -> newVersion + ".")
                                         .orElse(version + ", because old and new must be the same.")));
     }
 
@@ -84,7 +86,8 @@ final class SoftwareChecks {
      * matter for such a cluster.
      */
     static Stream<Finding> checkVersionSupported(DatacenterMigration migration, Topology topology) {
-        return migration.members()
+        return migration
+                .members()
                 .map(RingMember::version)
                 .distinct()
                 .sorted()

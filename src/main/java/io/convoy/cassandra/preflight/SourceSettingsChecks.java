@@ -39,7 +39,8 @@ final class SourceSettingsChecks {
                 .filter(setting -> SettingKeys.isCritical(setting.getKey())
                         && !setting.getKey().equals(SettingKeys.TOKENS))
                 .filter(setting -> !chosenSettings.containsKey(setting.getKey()))
-                .flatMap(setting -> checkSettingUniform(migration, topology, setting.getKey(), setting.getValue()).stream());
+                .flatMap(setting ->
+                        checkSettingUniform(migration, topology, setting.getKey(), setting.getValue()).stream());
     }
 
     private static Optional<Finding> checkSettingUniform(
@@ -48,19 +49,21 @@ final class SourceSettingsChecks {
         for (RingMember member : migration.membersIn(migration.source())) {
             EffectiveSettings nodeSettings = topology.configuration().settings().get(member.address());
             if (nodeSettings != null && !nodeSettings.hasValue(key, commonValue)) {
-                deviations.add(member.address() + " has " + nodeSettings.find(key).orElse("no value"));
+                deviations.add(
+                        member.address() + " has " + nodeSettings.find(key).orElse("no value"));
             }
         }
         if (deviations.isEmpty()) {
             return Optional.empty();
         }
         // The majority value is not safe enough for settings that control access or the placement of nodes.
-        boolean isBlocker = key.endsWith("authenticator") || key.endsWith("authorizer") || key.equals(SettingKeys.SNITCH);
+        boolean isBlocker =
+                key.endsWith("authenticator") || key.endsWith("authorizer") || key.equals(SettingKeys.SNITCH);
         return Optional.of(new Finding(
                 isBlocker ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
                 "setting " + key,
-                "The nodes of " + migration.source() + " disagree: " + String.join(", ", deviations) + ", the others " + commonValue
-                        + (isBlocker ? "." : ", which the new nodes get."),
+                "The nodes of " + migration.source() + " disagree: " + String.join(", ", deviations) + ", the others "
+                        + commonValue + (isBlocker ? "." : ", which the new nodes get."),
                 "Make the old nodes agree, or choose the value in target.settings; then plan again."));
     }
 }

@@ -61,7 +61,8 @@ final class TargetConfigurationChecks {
         if (targetVersion.equals(sourceVersion)) {
             return Stream.empty();
         }
-        String remedy = "Choose " + sourceVersion + " or a later patch release of it, and upgrade before or after the move.";
+        String remedy =
+                "Choose " + sourceVersion + " or a later patch release of it, and upgrade before or after the move.";
         if (migration.isOperatorManaged()) {
             return Stream.of(PreflightCheck.blocker(
                     VERSION,
@@ -71,8 +72,8 @@ final class TargetConfigurationChecks {
         if (!CassandraVersion.parse(targetVersion).equals(CassandraVersion.parse(sourceVersion))) {
             return Stream.of(PreflightCheck.blocker(
                     VERSION,
-                    "Cassandra does not support streaming, repairs or schema changes between " + sourceVersion + " and " + targetVersion
-                            + ".",
+                    "Cassandra does not support streaming, repairs or schema changes between " + sourceVersion + " and "
+                            + targetVersion + ".",
                     remedy));
         }
         return parsePatchNumber(targetVersion) < parsePatchNumber(sourceVersion)
@@ -130,7 +131,8 @@ final class TargetConfigurationChecks {
                 Optional.of("All new nodes would get the same tokens. Convoy computes each node's own.");
             case SettingKeys.TOKENS -> findRangeProblem(value, TargetSettings.MAX_NUM_TOKENS);
             case SettingKeys.NATIVE_PORT -> findRangeProblem(value, 0xFFFF);
-            case SettingKeys.SNITCH -> SnitchChecks.findTargetSnitchProblem(migration, SettingValues.shortClassName(value));
+            case SettingKeys.SNITCH ->
+                SnitchChecks.findTargetSnitchProblem(migration, SettingValues.shortClassName(value));
             default -> findUnknownKeyProblem(source, key).or(() -> findValueTypeProblem(source, key, value));
         };
     }
@@ -189,7 +191,8 @@ final class TargetConfigurationChecks {
                             "Turn authentication on before or after the move."));
         }
         List<String> conflicts = AUTHORIZER_OFF_VALUES.entrySet().stream()
-                .filter(authorizer -> expected.find(authorizer.getKey()).isPresent() && !expected.hasValue(authorizer.getKey(), authorizer.getValue()))
+                .filter(authorizer -> expected.find(authorizer.getKey()).isPresent()
+                        && !expected.hasValue(authorizer.getKey(), authorizer.getValue()))
                 .map(authorizer -> authorizer.getKey() + ": " + authorizer.getValue())
                 .toList();
         return conflicts.isEmpty()
@@ -203,8 +206,11 @@ final class TargetConfigurationChecks {
     private static Optional<Finding> checkClientEncryption(
             DatacenterMigration migration, EffectiveSettings source, EffectiveSettings expected) {
         boolean enabled = expected.hasValue(CLIENT_TLS + "enabled", "true");
-        boolean convoyUsesTls =
-                migration.cluster().access().flatMap(access -> access.route().tls()).isPresent();
+        boolean convoyUsesTls = migration
+                .cluster()
+                .access()
+                .flatMap(access -> access.route().tls())
+                .isPresent();
         if (enabled == convoyUsesTls
                 || expected.hasValue(CLIENT_TLS + "optional", "true")
                 || expected.values().equals(source.values())) {
@@ -228,15 +234,16 @@ final class TargetConfigurationChecks {
     }
 
     private static Optional<Finding> checkCommitLogSegmentSize(EffectiveSettings expected) {
-        Optional<BigDecimal> segmentBytes = expected.find("commitlog_segment_size").flatMap(SettingValues::parseBytes);
+        Optional<BigDecimal> segmentBytes =
+                expected.find("commitlog_segment_size").flatMap(SettingValues::parseBytes);
         return expected.find("max_mutation_size")
                 .filter(maxMutationSize -> SettingValues.parseBytes(maxMutationSize)
                         .flatMap(bytes -> segmentBytes.filter(size -> size.compareTo(bytes.add(bytes)) < 0))
                         .isPresent())
                 .map(maxMutationSize -> PreflightCheck.blocker(
                         SETTINGS + ".commitlog_segment_size",
-                        "Cassandra does not start unless a segment holds twice max_mutation_size, which is " + maxMutationSize
-                                + ".",
+                        "Cassandra does not start unless a segment holds twice max_mutation_size, which is "
+                                + maxMutationSize + ".",
                         "Choose a larger segment or a smaller max_mutation_size."));
     }
 

@@ -1,10 +1,10 @@
 package io.convoy.cassandra.preflight;
 
 import io.convoy.base.ByteSize;
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.TokenLayout;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlannedNode;
 import java.util.List;
@@ -41,8 +41,10 @@ final class TargetNodeChecks {
     }
 
     private static Stream<RingMember> findMembersUsingAddress(DatacenterMigration migration, String address) {
-        return migration.members().filter(member -> member.address().equals(address)).filter(member -> !member.datacenter()
-                .equals(migration.targetName()));
+        return migration
+                .members()
+                .filter(member -> member.address().equals(address))
+                .filter(member -> !member.datacenter().equals(migration.targetName()));
     }
 
     private static Finding describeAddressConflict(PlannedNode node, RingMember owner) {
@@ -60,7 +62,8 @@ final class TargetNodeChecks {
         }
         return Stream.of(PreflightCheck.blocker(
                 "datacenter " + migration.targetName(),
-                "The ring already has " + Plurals.format(ringNodeCount, "node") + " in it, the target " + plannedNodeCount + ".",
+                "The ring already has " + Plurals.format(ringNodeCount, "node") + " in it, the target "
+                        + plannedNodeCount + ".",
                 "List every node in the target, or decommission those that do not belong there: ranges that they own"
                         + " would not be copied."));
     }
@@ -68,19 +71,24 @@ final class TargetNodeChecks {
     private static Stream<Finding> checkRackCount(DatacenterMigration migration, Topology topology) {
         long sourceRacks = countRacks(migration.sourceNodes());
         long targetRacks = countRacks(migration.targetNodes());
-        return migration.keyspaces().stream().mapToInt(keyspace -> keyspace.expandedReplication().replicasIn(migration.targetName())).max().stream()
+        return migration.keyspaces().stream()
+                .mapToInt(keyspace -> keyspace.expandedReplication().replicasIn(migration.targetName()))
+                .max()
+                .stream()
                 .filter(replicas -> targetRacks < replicas && targetRacks < sourceRacks)
                 .mapToObj(replicas -> PreflightCheck.warning(
                         "datacenter " + migration.targetName(),
-                        "It has " + Plurals.format(targetRacks, "rack") + " for up to " + replicas + " replicas, " + migration.source()
-                                + " has " + sourceRacks + ": if one rack fails, a quorum may be lost.",
+                        "It has " + Plurals.format(targetRacks, "rack") + " for up to " + replicas + " replicas, "
+                                + migration.source() + " has " + sourceRacks
+                                + ": if one rack fails, a quorum may be lost.",
                         "Spread the new nodes over " + replicas
                                 + " racks in the inventory, or accept this by approving the" + " plan."));
     }
 
     private static Stream<Finding> checkRackBalance(DatacenterMigration migration, Topology topology) {
         TargetSettings target = new TargetSettings(migration);
-        double meanShare = Math.min(1, (double) target.replicationFactor() / migration.target().nodeCount());
+        double meanShare = Math.min(
+                1, (double) target.replicationFactor() / migration.target().nodeCount());
         double largestShare = target.tokenLayout().largestShare();
         if (largestShare <= meanShare * TokenLayout.TOLERANCE) {
             return Stream.empty();
@@ -88,7 +96,8 @@ final class TargetNodeChecks {
         return Stream.of(PreflightCheck.warning(
                 "datacenter " + migration.targetName(),
                 "Its racks differ in size: with " + Plurals.format(target.replicationFactor(), "replica")
-                        + " the fullest node stores " + Math.round(100 * largestShare) + " % of the data, the average node "
+                        + " the fullest node stores " + Math.round(100 * largestShare)
+                        + " % of the data, the average node "
                         + Math.round(100 * meanShare) + " %.",
                 "Give every rack the same number of nodes, or size the nodes of the small racks for it."));
     }
@@ -124,7 +133,8 @@ final class TargetNodeChecks {
                         .sum()
                 / migration.target().nodeCount();
         ByteSize requiredSpace = new ByteSize((long) (bytesPerNode * COMPACTION_HEADROOM_FACTOR));
-        return migration.membersIn(migration.targetName()).stream().flatMap(member -> checkNodeDiskSpace(member, bytesPerNode, requiredSpace).stream());
+        return migration.membersIn(migration.targetName()).stream()
+                .flatMap(member -> checkNodeDiskSpace(member, bytesPerNode, requiredSpace).stream());
     }
 
     private static Optional<Finding> checkNodeDiskSpace(RingMember member, long bytesPerNode, ByteSize requiredSpace) {
@@ -139,8 +149,8 @@ final class TargetNodeChecks {
                 .filter(freeSpace -> freeSpace.compareTo(requiredSpace) < 0)
                 .map(freeSpace -> PreflightCheck.blocker(
                         RingChecks.formatNodeSubject(member),
-                        "It has " + freeSpace + " free, and needs " + requiredSpace + " for its share of " + new ByteSize(bytesPerNode)
-                                + " and for compaction.",
+                        "It has " + freeSpace + " free, and needs " + requiredSpace + " for its share of "
+                                + new ByteSize(bytesPerNode) + " and for compaction.",
                         "Give it a larger disk, or plan more nodes."));
     }
 }

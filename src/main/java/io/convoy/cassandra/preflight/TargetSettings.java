@@ -86,9 +86,13 @@ public final class TargetSettings {
         if (migration.isOperatorManaged()) {
             return Map.of();
         }
-        return migration.observedTopology()
-                .map(topology ->
-                        Map.of(SettingKeys.SNITCH, chooseSnitch(topology), SettingKeys.TOKENS, String.valueOf(tokensPerNode())))
+        return migration
+                .observedTopology()
+                .map(topology -> Map.of(
+                        SettingKeys.SNITCH,
+                        chooseSnitch(topology),
+                        SettingKeys.TOKENS,
+                        String.valueOf(tokensPerNode())))
                 .orElse(Map.of());
     }
 
@@ -117,7 +121,8 @@ public final class TargetSettings {
      */
     public Map<String, Map<String, String>> settingsByNode() {
         Map<String, Map<String, String>> settings = new TreeMap<>();
-        migration.observedTopology().ifPresent(topology -> tokenLayout().assignTokens(
+        migration.observedTopology().ifPresent(topology -> tokenLayout()
+                .assignTokens(
                         tokensPerNode(),
                         topology.clusterName() + "/" + migration.targetName(),
                         topology.configuration().tokens())
@@ -204,9 +209,10 @@ public final class TargetSettings {
         }
         // Cassandra writes the default role with timestamp 0. A recreated role therefore loses against an altered one,
         // but not against one that was dropped long ago.
-        return migration.observedTopology()
-                .filter(topology ->
-                        sourceSettings.requiresLogin() && topology.configuration().defaultRoleMissing())
+        return migration
+                .observedTopology()
+                .filter(topology -> sourceSettings.requiresLogin()
+                        && topology.configuration().defaultRoleMissing())
                 .map(topology ->
                         "The cluster has no role 'cassandra', and a new seed that cannot reach the old nodes would"
                                 + " start alone and create it again, with its default password");
@@ -218,9 +224,12 @@ public final class TargetSettings {
         List<String> firstOfEachRack = new ArrayList<>();
         List<String> remainingAddresses = new ArrayList<>();
         for (PlannedNode node : nodes) {
-            node.address().ifPresent(address -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses).add(address));
+            node.address().ifPresent(address -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses)
+                    .add(address));
         }
-        return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream()).limit(MAX_SEEDS_PER_DATACENTER).toList();
+        return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream())
+                .limit(MAX_SEEDS_PER_DATACENTER)
+                .toList();
     }
 
     private int tokensPerNode() {

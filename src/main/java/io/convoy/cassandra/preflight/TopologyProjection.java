@@ -20,7 +20,11 @@ public final class TopologyProjection {
 
     /** Returns the topology in which the new datacenter has replicas of every migrated keyspace. */
     public static Optional<Topology> projectAfterRebuild(DatacenterMigration migration) {
-        return migration.observedTopology().map(topology -> topology.withMembersAndKeyspaces(topology.members(), replaceReplication(topology, migration, KeyspaceMigration::expandedReplication)));
+        return migration
+                .observedTopology()
+                .map(topology -> topology.withMembersAndKeyspaces(
+                        topology.members(),
+                        replaceReplication(topology, migration, KeyspaceMigration::expandedReplication)));
     }
 
     /**
@@ -28,10 +32,15 @@ public final class TopologyProjection {
      * replication.
      */
     public static Optional<Topology> projectAfterSourceRemoval(DatacenterMigration migration) {
-        List<RingMember> remainingMembers = migration.members()
+        List<RingMember> remainingMembers = migration
+                .members()
                 .filter(member -> !member.datacenter().equals(migration.source()))
                 .toList();
-        return migration.observedTopology().map(topology -> topology.withMembersAndKeyspaces(remainingMembers, replaceReplication(topology, migration, KeyspaceMigration::finalReplication)));
+        return migration
+                .observedTopology()
+                .map(topology -> topology.withMembersAndKeyspaces(
+                        remainingMembers,
+                        replaceReplication(topology, migration, KeyspaceMigration::finalReplication)));
     }
 
     private static List<Keyspace> replaceReplication(

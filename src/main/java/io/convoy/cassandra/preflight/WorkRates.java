@@ -53,12 +53,16 @@ public record WorkRates(
     public int chooseRebuildConcurrency(DatacenterMigration migration) {
         int nodeCount = migration.target().nodeCount();
         int gradualConcurrency = Math.max(1, Math.min(migration.sourceNodes().size() / 3, nodeCount));
-        return estimateRebuild(migration, gradualConcurrency).compareTo(MAX_GRADUAL_REBUILD) <= 0 ? gradualConcurrency : nodeCount;
+        return estimateRebuild(migration, gradualConcurrency).compareTo(MAX_GRADUAL_REBUILD) <= 0
+                ? gradualConcurrency
+                : nodeCount;
     }
 
     private Duration estimateRebuild(DatacenterMigration migration, int concurrency) {
-        Duration minDuration = MIN_REBUILD_DURATION.multipliedBy(divideRoundingUp(migration.target().nodeCount(), concurrency));
-        long bytesPerSender = divideRoundingUp(migration.estimateDataSize().bytes(), countSendingNodes(migration, concurrency));
+        Duration minDuration = MIN_REBUILD_DURATION.multipliedBy(
+                divideRoundingUp(migration.target().nodeCount(), concurrency));
+        long bytesPerSender =
+                divideRoundingUp(migration.estimateDataSize().bytes(), countSendingNodes(migration, concurrency));
         return roundLongDuration(max(minDuration, computeTransferTime(bytesPerSender, sendRatePerNode(migration))));
     }
 
@@ -76,7 +80,8 @@ public record WorkRates(
      * or else {@code streamingRate}.
      */
     private ByteSize sendRatePerNode(DatacenterMigration migration) {
-        return migration.throttle()
+        return migration
+                .throttle()
                 .or(() -> migration.observedTopology().flatMap(Topology::streamLimit))
                 .orElse(streamingRate);
     }
@@ -84,7 +89,8 @@ public record WorkRates(
     /** Returns a sentence that explains the result of {@link #estimateRebuild}. */
     public String explainRebuildEstimate(DatacenterMigration migration) {
         int sendingNodes = countSendingNodes(migration, chooseRebuildConcurrency(migration));
-        return "The expected duration follows from the data of " + migration.source() + ": at most " + migration.estimateDataSize()
+        return "The expected duration follows from the data of " + migration.source() + ": at most "
+                + migration.estimateDataSize()
                 + ", sent by " + sendingNodes + " of " + migration.sourceNodes().size() + " nodes at a time, each at "
                 + sendRatePerNode(migration)
                 + " a second.";
@@ -96,7 +102,8 @@ public record WorkRates(
      */
     public Duration estimateComparison(DatacenterMigration migration) {
         Duration readDuration = computeTransferTime(bytesPerSourceNode(migration), validationRate);
-        return roundLongDuration(max(MIN_COMPARISON_DURATION, readDuration.multipliedBy(3).dividedBy(2)));
+        return roundLongDuration(
+                max(MIN_COMPARISON_DURATION, readDuration.multipliedBy(3).dividedBy(2)));
     }
 
     /**
@@ -104,12 +111,15 @@ public record WorkRates(
      * comparison left open, which is usually very little.
      */
     public Duration estimateSecondComparison(DatacenterMigration migration) {
-        return roundLongDuration(max(MIN_COMPARISON_DURATION, estimateComparison(migration).dividedBy(20)));
+        return roundLongDuration(
+                max(MIN_COMPARISON_DURATION, estimateComparison(migration).dividedBy(20)));
     }
 
     /** Estimates the time to read all SSTables once, which is faster than building Merkle trees of their rows. */
     public Duration estimateFileCheck(DatacenterMigration migration) {
-        return roundLongDuration(max(MIN_REBUILD_DURATION, computeTransferTime(bytesPerSourceNode(migration), new ByteSize(4 * validationRate.bytes()))));
+        return roundLongDuration(max(
+                MIN_REBUILD_DURATION,
+                computeTransferTime(bytesPerSourceNode(migration), new ByteSize(4 * validationRate.bytes()))));
     }
 
     /** Returns a sentence that explains the result of {@link #estimateComparison}. */
@@ -122,7 +132,9 @@ public record WorkRates(
     }
 
     private static long bytesPerSourceNode(DatacenterMigration migration) {
-        return divideRoundingUp(migration.estimateDataSize().bytes(), Math.max(1, migration.sourceNodes().size()));
+        return divideRoundingUp(
+                migration.estimateDataSize().bytes(),
+                Math.max(1, migration.sourceNodes().size()));
     }
 
     /** Estimates the repair of an almost empty keyspace, such as system_auth. */

@@ -1,14 +1,14 @@
 package io.convoy.cassandra.reaper;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.PauseRepairs;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -49,14 +49,17 @@ public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs>
         if (reaperClusterName.isEmpty()) {
             return Outcome.done("Reaper does not know the cluster " + ring.clusterName() + ": nothing was paused");
         }
-        int pausedCount = reaperLeases.pauseActiveJobs(context.cluster(), context.run(), reaper.get(), reaperClusterName.get());
+        int pausedCount =
+                reaperLeases.pauseActiveJobs(context.cluster(), context.run(), reaper.get(), reaperClusterName.get());
         String runningRepairs = describeRunningRepairs(clusterConnections, ring);
         if (!runningRepairs.isEmpty()) {
-            return Outcome.waiting("Reaper is paused. Its last parts of a repair still run: " + runningRepairs, POLL_INTERVAL);
+            return Outcome.waiting(
+                    "Reaper is paused. Its last parts of a repair still run: " + runningRepairs, POLL_INTERVAL);
         }
         return pausedCount > 0
                 ? Outcome.waiting(
-                        "Reaper was paused (" + Plurals.format(pausedCount, "schedule or repair", "schedules and repairs") + ")",
+                        "Reaper was paused ("
+                                + Plurals.format(pausedCount, "schedule or repair", "schedules and repairs") + ")",
                         POLL_INTERVAL)
                 : Outcome.done("All schedules and repairs of Reaper for " + reaperClusterName.get()
                         + " are paused, and no node coordinates a repair");
@@ -64,7 +67,9 @@ public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs>
 
     private String describeRunningRepairs(ClusterConnections clusterConnections, Ring ring) {
         return NodeResponses.queryAll(
-                        ring.addresses(), address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(), connections.executor())
+                        ring.addresses(),
+                        address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(),
+                        connections.executor())
                 .results()
                 .entrySet()
                 .stream()

@@ -38,7 +38,8 @@ final class ReaperClient {
         /** Parses the format that {@link #toString} writes. */
         static ReaperJob parse(String text) {
             int slash = text.indexOf('/');
-            return new ReaperJob(JobKind.valueOf(text.substring(0, slash).toUpperCase(Locale.ROOT)), text.substring(slash + 1));
+            return new ReaperJob(
+                    JobKind.valueOf(text.substring(0, slash).toUpperCase(Locale.ROOT)), text.substring(slash + 1));
         }
 
         @Override
@@ -92,8 +93,8 @@ final class ReaperClient {
 
     /** Sets the seed host through which Reaper reaches the cluster. Reaper discovers the other nodes from that host. */
     void updateSeedHost(String cluster, String address, int jmxPort) {
-        http.put("/cluster/" + ReaperHttpClient.urlEncode(cluster) + "?seedHost=" + ReaperHttpClient.urlEncode(address) + "&jmxPort="
-                + jmxPort);
+        http.put("/cluster/" + ReaperHttpClient.urlEncode(cluster) + "?seedHost=" + ReaperHttpClient.urlEncode(address)
+                + "&jmxPort=" + jmxPort);
     }
 
     private static List<String> toStrings(JsonNode array) {

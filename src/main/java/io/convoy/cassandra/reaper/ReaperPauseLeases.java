@@ -2,8 +2,8 @@ package io.convoy.cassandra.reaper;
 
 import io.convoy.base.RunId;
 import io.convoy.cassandra.leases.Lease;
-import io.convoy.cassandra.leases.Leases;
 import io.convoy.cassandra.leases.LeaseRestorer;
+import io.convoy.cassandra.leases.Leases;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.inventory.discovery.CredentialsPolicy;
@@ -45,16 +45,21 @@ class ReaperPauseLeases extends LeaseRestorer {
     }
 
     private Optional<ReaperClient> connectToTargetReaper(Cluster cluster) {
-        return cluster.target().flatMap(MigrationTarget::access).flatMap(Access::reaper).map(this::connect);
+        return cluster.target()
+                .flatMap(MigrationTarget::access)
+                .flatMap(Access::reaper)
+                .map(this::connect);
     }
 
     private ReaperClient connect(Access.Reaper reaperAccess) {
         CredentialsPolicy.fromConfig().findObjection(reaperAccess.host()).ifPresent(problem -> {
             throw new UnreachableException(problem);
         });
-        return new ReaperClient(new ReaperHttpClient(reaperAccess.url(), reaperAccess.credentials().map(reference -> connections.logins()
-                .credentials()
-                .resolveLogin(reference))));
+        return new ReaperClient(new ReaperHttpClient(
+                reaperAccess.url(),
+                reaperAccess
+                        .credentials()
+                        .map(reference -> connections.logins().credentials().resolveLogin(reference))));
     }
 
     /** Pauses all active schedules and running repairs of the cluster, and returns their number. */
@@ -81,7 +86,9 @@ class ReaperPauseLeases extends LeaseRestorer {
 
     @Override
     public List<Lease> selectOwnLeases(List<Lease> allLeases) {
-        return allLeases.stream().filter(lease -> lease.location().equals(LEASE_LOCATION)).toList();
+        return allLeases.stream()
+                .filter(lease -> lease.location().equals(LEASE_LOCATION))
+                .toList();
     }
 
     /**

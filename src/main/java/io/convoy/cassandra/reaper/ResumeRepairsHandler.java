@@ -1,5 +1,6 @@
 package io.convoy.cassandra.reaper;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.ring.GossipView;
@@ -10,7 +11,6 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Access;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -53,13 +53,15 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
         if (reaperClusterName.isEmpty()) {
             return Outcome.done("Reaper does not know the cluster " + ring.clusterName());
         }
-        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
+                .liveNodes();
         Optional<String> seedHost = ring.peersIn(step.datacenter()).stream()
                 .map(Peer::address)
                 .filter(liveNodes::contains)
                 .findFirst();
         if (seedHost.isEmpty()) {
-            return Outcome.waiting("No node of " + step.datacenter() + " is up for Reaper to connect to", POLL_INTERVAL);
+            return Outcome.waiting(
+                    "No node of " + step.datacenter() + " is up for Reaper to connect to", POLL_INTERVAL);
         }
         int jmxPort = context.cluster()
                 .access()
@@ -69,8 +71,11 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
         reaper.get().updateSeedHost(reaperClusterName.get(), seedHost.get(), jmxPort);
         int resumedCount = reaperLeases.resumePausedJobs(context.cluster(), reaper.get());
         return Outcome.done(
-                "Reaper finds " + reaperClusterName.get() + " by " + seedHost.get() + " of " + step.datacenter() + ", and "
+                "Reaper finds " + reaperClusterName.get() + " by " + seedHost.get() + " of " + step.datacenter()
+                        + ", and "
                         + Plurals.format(resumedCount, "schedule or repair goes on", "schedules and repairs go on"),
-                "Reaper lists " + reaper.get().listActiveJobs(reaperClusterName.get()).size() + " active schedules and running repairs");
+                "Reaper lists "
+                        + reaper.get().listActiveJobs(reaperClusterName.get()).size()
+                        + " active schedules and running repairs");
     }
 }

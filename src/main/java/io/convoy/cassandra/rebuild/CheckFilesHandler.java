@@ -1,9 +1,10 @@
 package io.convoy.cassandra.rebuild;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
@@ -14,7 +15,6 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -68,13 +68,16 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
         Ring ring = Ring.of(clusterConnections);
         List<Peer> nodes = ring.peersIn(step.datacenter());
         NavigableSet<String> keyspaces =
-                new TreeSet<>(SchemaReader.readReplications(clusterConnections.connectToAnyNode()).keySet());
+                new TreeSet<>(SchemaReader.readReplications(clusterConnections.connectToAnyNode())
+                        .keySet());
         keyspaces.retainAll(new HashSet<>(step.keyspaces()));
         Map<String, String> lastCheckedByHostId =
                 new TreeMap<>(memory.get().orElse(CheckedFiles.NONE).lastCheckedByHostId());
-        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
+                .liveNodes();
 
-        Map<String, NodeFileCheck.CheckStatus> statusByNode = advanceChecks(clusterConnections, nodes, keyspaces, lastCheckedByHostId, liveNodes);
+        Map<String, NodeFileCheck.CheckStatus> statusByNode =
+                advanceChecks(clusterConnections, nodes, keyspaces, lastCheckedByHostId, liveNodes);
         nodes.forEach(node -> {
             NodeFileCheck.CheckStatus status = statusByNode.get(node.address());
             if (status != null) {
@@ -92,27 +95,35 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
             NavigableSet<String> keyspaces,
             Map<String, String> lastCheckedByHostId,
             Set<String> liveNodes) {
-        Map<String, NodeFileCheck> checksByNode = checksByCluster.computeIfAbsent(clusterConnections, ignored -> new ConcurrentHashMap<>());
+        Map<String, NodeFileCheck> checksByNode =
+                checksByCluster.computeIfAbsent(clusterConnections, ignored -> new ConcurrentHashMap<>());
         List<Peer> unfinishedNodes = nodes.stream()
                 .filter(node -> liveNodes.contains(node.address()))
                 .filter(node -> keyspaces.higher(lastCheckedByHostId.getOrDefault(node.hostId(), "")) != null)
                 .toList();
-        AdaptiveConcurrencyLimit concurrencyLimit = clusterConnections.updateConcurrencyLimit(liveNodes, connections.executor());
+        AdaptiveConcurrencyLimit concurrencyLimit =
+                clusterConnections.updateConcurrencyLimit(liveNodes, connections.executor());
         List<String> activeNodes = selectNextRack(unfinishedNodes).stream()
                 .limit(concurrencyLimit.scaleTo(nodes.size()))
                 .map(Peer::address)
                 .toList();
-        Map<String, String> lastCheckedByAddress =
-                unfinishedNodes.stream().collect(Collectors.toMap(Peer::address, node -> lastCheckedByHostId.getOrDefault(node.hostId(), "")));
+        Map<String, String> lastCheckedByAddress = unfinishedNodes.stream()
+                .collect(Collectors.toMap(Peer::address, node -> lastCheckedByHostId.getOrDefault(node.hostId(), "")));
         long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
         return NodeResponses.queryAll(
                         activeNodes,
-                        address -> checksByNode.computeIfAbsent(
+                        address -> checksByNode
+                                .computeIfAbsent(
                                         address,
                                         ignored -> new NodeFileCheck(
                                                 () -> clusterConnections.storageService(address),
-                                                () -> new NodeLocalTables(clusterConnections.cqlNode(address)).isVerifyingFiles()))
-                                .advance(lastCheckedByAddress.getOrDefault(address, ""), keyspaces, !concurrencyLimit.isLatencyHigh(), deadline),
+                                                () -> new NodeLocalTables(clusterConnections.cqlNode(address))
+                                                        .isVerifyingFiles()))
+                                .advance(
+                                        lastCheckedByAddress.getOrDefault(address, ""),
+                                        keyspaces,
+                                        !concurrencyLimit.isLatencyHigh(),
+                                        deadline),
                         connections.executor())
                 .results();
     }
@@ -157,13 +168,15 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
         }
         return new Outcome.Waiting(
                 Progress.of(
-                        "Files of " + completedChecks + " of " + totalChecks + " keyspaces, counted on each node, have been checked",
+                        "Files of " + completedChecks + " of " + totalChecks
+                                + " keyspaces, counted on each node, have been checked",
                         (double) completedChecks / totalChecks,
                         List.of()),
                 statusByNode.isEmpty() ? IDLE_POLL_INTERVAL : ACTIVE_POLL_INTERVAL);
     }
 
-    private static List<String> describeFailures(Map<String, NodeFileCheck.CheckStatus> statusByNode, boolean permanent) {
+    private static List<String> describeFailures(
+            Map<String, NodeFileCheck.CheckStatus> statusByNode, boolean permanent) {
         return statusByNode.entrySet().stream()
                 .flatMap(node -> node.getValue().failure().stream()
                         .filter(failure -> failure.permanent() == permanent)

@@ -1,9 +1,10 @@
 package io.convoy.cassandra.rebuild;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.cassandra.ring.Peer;
@@ -11,7 +12,6 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -49,8 +49,10 @@ public final class ClearRebuildHistoryHandler implements StatelessHandler<Forget
         if (addresses.isEmpty()) {
             return Outcome.done("Datacenter " + step.datacenter() + " has no node in the ring");
         }
-        NodeResponses<ClearResult> responses =
-                NodeResponses.queryAll(addresses, address -> clearHistory(new NodeLocalTables(clusterConnections.cqlNode(address))), connections.executor());
+        NodeResponses<ClearResult> responses = NodeResponses.queryAll(
+                addresses,
+                address -> clearHistory(new NodeLocalTables(clusterConnections.cqlNode(address))),
+                connections.executor());
         List<String> pendingReasons = new ArrayList<>(responses.failures().values());
         responses.results().forEach((address, result) -> {
             if (result.rebuilding()) {
@@ -59,7 +61,8 @@ public final class ClearRebuildHistoryHandler implements StatelessHandler<Forget
         });
         if (!pendingReasons.isEmpty()) {
             return Outcome.waiting(
-                    "The rebuild history could not be cleared on every node: " + String.join("; ", pendingReasons), POLL_INTERVAL);
+                    "The rebuild history could not be cleared on every node: " + String.join("; ", pendingReasons),
+                    POLL_INTERVAL);
         }
         return new Outcome.Done(responses.results().entrySet().stream()
                 .map(entry -> entry.getKey() + " lists no ranges as copied; "

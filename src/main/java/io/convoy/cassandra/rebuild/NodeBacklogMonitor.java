@@ -35,8 +35,8 @@ final class NodeBacklogMonitor {
      */
     record BacklogMetrics(long droppedWrites, long pendingCompactions) {
 
-        private static final ObjectName DROPPED_MUTATIONS =
-                StorageService.toObjectName("org.apache.cassandra.metrics:type=DroppedMessage,scope=MUTATION,name=Dropped");
+        private static final ObjectName DROPPED_MUTATIONS = StorageService.toObjectName(
+                "org.apache.cassandra.metrics:type=DroppedMessage,scope=MUTATION,name=Dropped");
         private static final ObjectName PENDING_COMPACTIONS =
                 StorageService.toObjectName("org.apache.cassandra.metrics:type=Compaction,name=PendingTasks");
 
@@ -62,20 +62,29 @@ final class NodeBacklogMonitor {
     }
 
     boolean canStartCall(String node, BacklogMetrics metrics, Instant now) {
-        BacklogState previous = stateByNode.getOrDefault(node, new BacklogState(metrics.droppedWrites(), Optional.empty(), false));
-        boolean backlogged = metrics.droppedWrites() > previous.droppedWrites() || metrics.pendingCompactions() > MAX_PENDING_COMPACTIONS;
+        BacklogState previous =
+                stateByNode.getOrDefault(node, new BacklogState(metrics.droppedWrites(), Optional.empty(), false));
+        boolean backlogged = metrics.droppedWrites() > previous.droppedWrites()
+                || metrics.pendingCompactions() > MAX_PENDING_COMPACTIONS;
         Instant firstBackloggedAt = previous.backloggedSince().orElse(now);
-        Instant backloggedSince = Duration.between(firstBackloggedAt, now).compareTo(WAIT_CYCLE) < 0 ? firstBackloggedAt : now;
+        Instant backloggedSince =
+                Duration.between(firstBackloggedAt, now).compareTo(WAIT_CYCLE) < 0 ? firstBackloggedAt : now;
         boolean waiting = backlogged && Duration.between(backloggedSince, now).compareTo(MAX_WAIT) < 0;
-        stateByNode.put(node, new BacklogState(metrics.droppedWrites(), backlogged ? Optional.of(backloggedSince) : Optional.empty(), waiting));
+        stateByNode.put(
+                node,
+                new BacklogState(
+                        metrics.droppedWrites(),
+                        backlogged ? Optional.of(backloggedSince) : Optional.empty(),
+                        waiting));
         return !waiting;
     }
 
     /** Returns those of the given nodes whose next call is being delayed. */
     Set<String> findBackloggedNodes(Set<String> nodes) {
         Set<String> backloggedNodes = new TreeSet<>(nodes);
-        backloggedNodes.removeIf(
-                node -> Optional.ofNullable(stateByNode.get(node)).filter(BacklogState::waiting).isEmpty());
+        backloggedNodes.removeIf(node -> Optional.ofNullable(stateByNode.get(node))
+                .filter(BacklogState::waiting)
+                .isEmpty());
         return backloggedNodes;
     }
 }

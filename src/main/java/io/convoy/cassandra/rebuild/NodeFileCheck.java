@@ -55,7 +55,8 @@ final class NodeFileCheck {
     record CheckFailure(String message, boolean permanent) {}
 
     /** Continues the check until the deadline. It starts on another keyspace only if {@code canStartNext} is true. */
-    synchronized CheckStatus advance(String startAfter, NavigableSet<String> keyspaces, boolean canStartNext, long deadlineNanos) {
+    synchronized CheckStatus advance(
+            String startAfter, NavigableSet<String> keyspaces, boolean canStartNext, long deadlineNanos) {
         String lastChecked = startAfter;
         String keyspace = keyspaces.higher(lastChecked);
         while (keyspace != null) {
@@ -99,7 +100,8 @@ final class NodeFileCheck {
         }
         // Convoy does not deserialise Cassandra's exception classes, so it recognises this one by name.
         return String.valueOf(cause).contains(CORRUPTION_EXCEPTION)
-                ? new CheckFailure(keyspace + ": a file is damaged; the node's log names it (" + CORRUPTION_EXCEPTION + ")", true)
+                ? new CheckFailure(
+                        keyspace + ": a file is damaged; the node's log names it (" + CORRUPTION_EXCEPTION + ")", true)
                 : new CheckFailure(keyspace + ": the node's answer got lost (" + message + ")", false);
     }
 }

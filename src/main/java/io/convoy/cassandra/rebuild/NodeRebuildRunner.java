@@ -1,7 +1,7 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.link.UnreachableException;
@@ -43,9 +43,13 @@ final class NodeRebuildRunner {
      * @param failure the reason why the last call failed
      */
     record NodeRebuildReport(
-            Optional<OpenRebuildCall> openCall, List<RebuildCall> completedCalls, List<StreamPlan> runningStreams, Optional<String> failure) {}
+            Optional<OpenRebuildCall> openCall,
+            List<RebuildCall> completedCalls,
+            List<StreamPlan> runningStreams,
+            Optional<String> failure) {}
 
-    NodeRebuildRunner(StorageService jmx, NodeLocalTables views, String sourceDatacenter, RebuildCallTracker callTracker) {
+    NodeRebuildRunner(
+            StorageService jmx, NodeLocalTables views, String sourceDatacenter, RebuildCallTracker callTracker) {
         this.jmx = jmx;
         this.views = views;
         this.sourceDatacenter = sourceDatacenter;
@@ -61,7 +65,11 @@ final class NodeRebuildRunner {
      * @param now the current time by Convoy's clock
      * @param budget the maximum duration of this poll
      */
-    NodeRebuildReport advance(Optional<OpenRebuildCall> openCall, Supplier<Optional<RebuildCall>> nextCall, Instant now, Duration budget) {
+    NodeRebuildReport advance(
+            Optional<OpenRebuildCall> openCall,
+            Supplier<Optional<RebuildCall>> nextCall,
+            Instant now,
+            Duration budget) {
         currentCall = openCall;
         try {
             return runCalls(nextCall, now, System.nanoTime() + budget.toNanos());
@@ -116,12 +124,15 @@ final class NodeRebuildRunner {
                         continue;
                     }
                     status.completedPart().ifPresent(completedCalls::add);
-                    return new NodeRebuildReport(Optional.empty(), completedCalls, runningStreams, status.failureCause());
+                    return new NodeRebuildReport(
+                            Optional.empty(), completedCalls, runningStreams, status.failureCause());
                 }
                 case LOST -> currentCall = Optional.empty();
                 case RUNNING -> {
                     currentCall = Optional.of(activeCall.withProgress(
-                            receivedBytes, () -> views.isBuildingIndexes(activeCall.call().keyspace()), now));
+                            receivedBytes,
+                            () -> views.isBuildingIndexes(activeCall.call().keyspace()),
+                            now));
                     if (isPast(deadline) || !callTracker.awaitAnswer(activeCall, deadline)) {
                         return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
                     }
@@ -130,13 +141,20 @@ final class NodeRebuildRunner {
         }
     }
 
-    private RebuildCallStatus evaluateCall(OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, boolean unanswered) {
+    private RebuildCallStatus evaluateCall(
+            OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, boolean unanswered) {
         RebuildCallStatus status = RebuildCallStatus.evaluate(
-                openCall, rebuildStreams, () -> views.readAvailableRanges(openCall.call().keyspace()), unanswered);
+                openCall,
+                rebuildStreams,
+                () -> views.readAvailableRanges(openCall.call().keyspace()),
+                unanswered);
         if (status.state() != RebuildCallStatus.State.LOST) {
             return status;
         }
-        return callTracker.findFailureReason(openCall).map(RebuildCallStatus::failed).orElse(status);
+        return callTracker
+                .findFailureReason(openCall)
+                .map(RebuildCallStatus::failed)
+                .orElse(status);
     }
 
     private OpenRebuildCall startCall(RebuildCall call, Instant now) {

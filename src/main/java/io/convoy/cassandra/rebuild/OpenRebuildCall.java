@@ -21,6 +21,8 @@ record OpenRebuildCall(RebuildCall call, Instant historyClearedAt, long received
      *     because it happens before the stream ends and no bytes arrive meanwhile
      */
     OpenRebuildCall withProgress(long bytes, BooleanSupplier isBuildingIndexes, Instant now) {
-        return bytes == receivedBytes && !isBuildingIndexes.getAsBoolean() ? this : new OpenRebuildCall(call, historyClearedAt, bytes, now);
+        return bytes == receivedBytes && !isBuildingIndexes.getAsBoolean()
+                ? this
+                : new OpenRebuildCall(call, historyClearedAt, bytes, now);
     }
 }

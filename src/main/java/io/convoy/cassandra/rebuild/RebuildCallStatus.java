@@ -48,14 +48,18 @@ record RebuildCallStatus(State state, Optional<String> failureCause, Optional<Re
      * @param unanswered whether the node has not yet responded to the call
      */
     static RebuildCallStatus evaluate(
-            OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, Supplier<Set<TokenRange>> recordedRanges, boolean unanswered) {
+            OpenRebuildCall openCall,
+            List<StreamPlan> rebuildStreams,
+            Supplier<Set<TokenRange>> recordedRanges,
+            boolean unanswered) {
         if (rebuildStreams.stream().anyMatch(StreamPlan::isRunning)) {
             return of(State.RUNNING);
         }
         List<StreamPlan> newStreams = rebuildStreams.stream()
                 .filter(stream -> !stream.startedAt().isBefore(openCall.historyClearedAt()))
                 .toList();
-        Optional<StreamPlan> ownStream = newStreams.size() == 1 ? newStreams.stream().findFirst() : Optional.empty();
+        Optional<StreamPlan> ownStream =
+                newStreams.size() == 1 ? newStreams.stream().findFirst() : Optional.empty();
         if (ownStream.filter(stream -> hasSucceeded(stream, openCall.call())).isPresent()
                 && recordedRanges.get().containsAll(openCall.call().ranges())) {
             return of(State.DONE);
@@ -63,12 +67,14 @@ record RebuildCallStatus(State state, Optional<String> failureCause, Optional<Re
         if (unanswered) {
             return of(State.RUNNING);
         }
-        return ownStream.filter(stream -> hasFailed(stream, openCall.call()))
+        return ownStream
+                .filter(stream -> hasFailed(stream, openCall.call()))
                 .map(stream -> new RebuildCallStatus(
                         State.FAILED,
                         Optional.of(UnreachableException.truncateMessage(extractFailureReason(stream))),
                         Optional.of(openCall.call().restrictTo(recordedRanges.get()))
-                                .filter(completedCall -> !completedCall.bySource().isEmpty())))
+                                .filter(completedCall ->
+                                        !completedCall.bySource().isEmpty())))
                 .orElseGet(() -> of(State.LOST));
     }
 
@@ -87,7 +93,8 @@ record RebuildCallStatus(State state, Optional<String> failureCause, Optional<Re
     /** Extracts the line that gives the reason from the stack trace that Cassandra reports for a failed stream. */
     private static String extractFailureReason(StreamPlan failedStream) {
         String stackTrace = failedStream.failureCause().orElse("Stream failed");
-        return stackTrace.lines()
+        return stackTrace
+                .lines()
                 .filter(line -> line.contains("dropped during streaming") || line.startsWith("Caused by: "))
                 .reduce((first, last) -> last)
                 .or(() -> stackTrace.lines().findFirst())

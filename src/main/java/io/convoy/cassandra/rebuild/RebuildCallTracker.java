@@ -20,7 +20,8 @@ final class RebuildCallTracker {
     private record TrackedCall(OpenRebuildCall call, Future<Optional<String>> answer) {
 
         boolean isFor(OpenRebuildCall openCall) {
-            return call.call().equals(openCall.call()) && call.historyClearedAt().equals(openCall.historyClearedAt());
+            return call.call().equals(openCall.call())
+                    && call.historyClearedAt().equals(openCall.historyClearedAt());
         }
     }
 
@@ -29,7 +30,9 @@ final class RebuildCallTracker {
     }
 
     boolean isUnanswered(OpenRebuildCall openCall) {
-        return findTrackedCall(openCall).map(tracked -> !tracked.answer().isDone()).orElse(false);
+        return findTrackedCall(openCall)
+                .map(tracked -> !tracked.answer().isDone())
+                .orElse(false);
     }
 
     /** Returns whether the call is unknown here, which means that another process started it. */
@@ -42,7 +45,9 @@ final class RebuildCallTracker {
      * no response.
      */
     Optional<String> findFailureReason(OpenRebuildCall openCall) {
-        return findTrackedCall(openCall).filter(tracked -> tracked.answer().isDone()).map(RebuildCallTracker::readFailureReason);
+        return findTrackedCall(openCall)
+                .filter(tracked -> tracked.answer().isDone())
+                .map(RebuildCallTracker::readFailureReason);
     }
 
     /**
@@ -68,7 +73,8 @@ final class RebuildCallTracker {
     }
 
     private Optional<TrackedCall> findTrackedCall(OpenRebuildCall openCall) {
-        return Optional.ofNullable(latestCallByNode.get(openCall.call().target())).filter(tracked -> tracked.isFor(openCall));
+        return Optional.ofNullable(latestCallByNode.get(openCall.call().target()))
+                .filter(tracked -> tracked.isFor(openCall));
     }
 
     private static String readFailureReason(TrackedCall tracked) {

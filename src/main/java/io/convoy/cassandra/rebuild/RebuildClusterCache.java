@@ -5,9 +5,9 @@ import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.cassandra.streams.ReplicaRing;
-import io.convoy.cassandra.streams.RebuildNodes;
 import io.convoy.cassandra.streams.DefaultSourceAssignment;
+import io.convoy.cassandra.streams.RebuildNodes;
+import io.convoy.cassandra.streams.ReplicaRing;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.Replication;
 import java.time.Duration;
@@ -51,7 +51,8 @@ final class RebuildClusterCache {
 
     /** Returns the ring as any one node lists it. The result may be up to ten seconds old. */
     synchronized Ring getRing(ClusterConnections clusterConnections) {
-        Optional<CachedRing> freshRing = cachedRing.filter(cached -> System.nanoTime() - cached.readAtNanos() < RING_TTL_NANOS);
+        Optional<CachedRing> freshRing =
+                cachedRing.filter(cached -> System.nanoTime() - cached.readAtNanos() < RING_TTL_NANOS);
         if (freshRing.isPresent()) {
             return freshRing.get().ring();
         }
@@ -73,7 +74,8 @@ final class RebuildClusterCache {
         return keyspaceSizes.computeIfAbsent(keyspace, ignored -> {
             ObjectName metric = StorageService.toObjectName(
                     "org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
-            return ((Number) clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(metric, "Value"))).longValue();
+            return ((Number) clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(metric, "Value")))
+                    .longValue();
         });
     }
 
@@ -86,12 +88,17 @@ final class RebuildClusterCache {
             RebuildDatacenter step, Replication replication, List<OwnedRange> ranges, RebuildNodes nodes) {
         CachedAssignment cached = assignmentsByReplication.get(replication);
         // The comparison is usually cheap, because both lists are the same instance.
-        if (cached != null && cached.ownedRanges().equals(ranges) && cached.assignment().matchesNodes(nodes)) {
+        if (cached != null
+                && cached.ownedRanges().equals(ranges)
+                && cached.assignment().matchesNodes(nodes)) {
             return cached.assignment();
         }
         requireKnownReplicas(ranges, nodes);
         DefaultSourceAssignment assignment = new DefaultSourceAssignment(
-                new ReplicaRing(replication.replicasIn(step.source()), replication.replicasIn(step.datacenter()), filterTargetRanges(ranges, nodes)),
+                new ReplicaRing(
+                        replication.replicasIn(step.source()),
+                        replication.replicasIn(step.datacenter()),
+                        filterTargetRanges(ranges, nodes)),
                 nodes);
         assignmentsByReplication.put(replication, new CachedAssignment(ranges, assignment));
         return assignment;

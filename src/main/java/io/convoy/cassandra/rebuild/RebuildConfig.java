@@ -22,6 +22,9 @@ interface RebuildConfig {
 
     default RebuildSettings toSettings() {
         return new RebuildSettings(
-                ByteSize.parse(callSize()), stall(), RebuildSettings.DEFAULT.pollBudget(), RebuildSettings.DEFAULT.maxConsecutiveFailures());
+                ByteSize.parse(callSize()),
+                stall(),
+                RebuildSettings.DEFAULT.pollBudget(),
+                RebuildSettings.DEFAULT.maxConsecutiveFailures());
     }
 }

@@ -3,8 +3,8 @@ package io.convoy.cassandra.rebuild;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
@@ -49,9 +49,11 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     private final CassandraConnections connections;
     private final RebuildSettings settings;
     private final RebuildStreamThrottle streamThrottle;
-    private final Map<ClusterConnections, RebuildClusterCache> cachesByCluster = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<ClusterConnections, RebuildClusterCache> cachesByCluster =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
-    public RebuildHandler(CassandraConnections connections, RebuildSettings settings, RebuildStreamThrottle streamThrottle) {
+    public RebuildHandler(
+            CassandraConnections connections, RebuildSettings settings, RebuildStreamThrottle streamThrottle) {
         this.connections = connections;
         this.settings = settings;
         this.streamThrottle = streamThrottle;
@@ -71,7 +73,8 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     public Outcome advance(RebuildDatacenter step, StepContext context, StepMemory<RebuildMemory> memory) {
         try {
             ClusterConnections clusterConnections = connections.forCluster(context.cluster());
-            RebuildClusterCache cache = cachesByCluster.computeIfAbsent(clusterConnections, ignored -> new RebuildClusterCache());
+            RebuildClusterCache cache =
+                    cachesByCluster.computeIfAbsent(clusterConnections, ignored -> new RebuildClusterCache());
             Outcome outcome = pollRebuild(step, clusterConnections, cache, context, memory);
             if (!isFinal(outcome)) {
                 return outcome;
@@ -111,9 +114,15 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         RebuildPlan plan = planRemainingWork(snapshot, state);
         Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()
                 ? Set.of()
-                : state.selectActiveNodes(plan, snapshot.liveNodes(), adaptToClientLatency(step, clusterConnections, snapshot, context), now);
-        NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports =
-                NodeResponses.queryAll(activeNodes, createNodeTask(step, clusterConnections, cache, state, createSchedule(plan, state), now), connections.executor());
+                : state.selectActiveNodes(
+                        plan,
+                        snapshot.liveNodes(),
+                        adaptToClientLatency(step, clusterConnections, snapshot, context),
+                        now);
+        NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports = NodeResponses.queryAll(
+                activeNodes,
+                createNodeTask(step, clusterConnections, cache, state, createSchedule(plan, state), now),
+                connections.executor());
         reports.results().forEach((target, report) -> state.applyReport(target, report, now));
         boolean anyCallCompleted = reports.results().values().stream()
                 .anyMatch(report -> !report.completedCalls().isEmpty());
@@ -133,9 +142,14 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
      * once at that latency.
      */
     private int adaptToClientLatency(
-            RebuildDatacenter step, ClusterConnections clusterConnections, RebuildSnapshot snapshot, StepContext context) {
-        AdaptiveConcurrencyLimit concurrencyLimit = clusterConnections.updateConcurrencyLimit(snapshot.sampleCoordinators(), connections.executor());
-        streamThrottle.applyLimits(context.cluster(), context.run(), snapshot.liveSources(), step.bytesPerSecond(), concurrencyLimit);
+            RebuildDatacenter step,
+            ClusterConnections clusterConnections,
+            RebuildSnapshot snapshot,
+            StepContext context) {
+        AdaptiveConcurrencyLimit concurrencyLimit =
+                clusterConnections.updateConcurrencyLimit(snapshot.sampleCoordinators(), connections.executor());
+        streamThrottle.applyLimits(
+                context.cluster(), context.run(), snapshot.liveSources(), step.bytesPerSecond(), concurrencyLimit);
         return concurrencyLimit.scaleTo(step.concurrency());
     }
 
@@ -152,10 +166,15 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             CallSchedule schedule,
             Instant now) {
         RebuildCallTracker callTracker = cache.callTracker();
-        return target -> new NodeRebuildRunner(clusterConnections.storageService(target), new NodeLocalTables(clusterConnections.cqlNode(target)), step.source(), callTracker)
+        return target -> new NodeRebuildRunner(
+                        clusterConnections.storageService(target),
+                        new NodeLocalTables(clusterConnections.cqlNode(target)),
+                        step.source(),
+                        callTracker)
                 .advance(
                         Optional.ofNullable(state.openCallsByNode().get(target)),
-                        () -> state.canStartCall(target, now) && cache.backlogMonitor().canStartCall(clusterConnections.jmxNode(target), now)
+                        () -> state.canStartCall(target, now)
+                                        && cache.backlogMonitor().canStartCall(clusterConnections.jmxNode(target), now)
                                 ? schedule.nextCall(target)
                                 : Optional.empty(),
                         now,

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * @param calls the calls that have started and not yet ended
  */
 record RebuildMemory(
-        List<LegacyStreamedRanges> streamed,@JsonProperty("troubles") 
-        Map<String, NodeBackoff> backoffByNode,
+        List<LegacyStreamedRanges> streamed,
+        @JsonProperty("troubles") Map<String, NodeBackoff> backoffByNode,
         Optional<StoredStreamedRanges> ranges,
         Optional<List<StoredCall>> calls) {
 
@@ -33,7 +33,8 @@ record RebuildMemory(
      * @param ring identifies the ranges that the keyspace had at the time
      * @param ranges the streamed ranges, encoded as a bit set
      */
-    record LegacyStreamedRanges(String target, String hostId, String keyspace, String source, String ring, String ranges) {
+    record LegacyStreamedRanges(
+            String target, String hostId, String keyspace, String source, String ring, String ranges) {
 
         Stream<String> keyspaces() {
             return Stream.of(keyspace.split(",", -1));
@@ -49,7 +50,12 @@ record RebuildMemory(
      * @param lastProgressAt the time, by Convoy's clock, at which the call last made progress
      */
     record StoredCall(
-            String target, String keyspace, Map<String, String> reads,@JsonProperty("cleared")  Instant historyClearedAt, long received,@JsonProperty("moved")  Instant lastProgressAt) {}
+            String target,
+            String keyspace,
+            Map<String, String> reads,
+            @JsonProperty("cleared") Instant historyClearedAt,
+            long received,
+            @JsonProperty("moved") Instant lastProgressAt) {}
 
     RebuildMemory {
         streamed = List.copyOf(streamed);

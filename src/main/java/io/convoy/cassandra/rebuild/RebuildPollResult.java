@@ -1,10 +1,10 @@
 package io.convoy.cassandra.rebuild;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,8 @@ record RebuildPollResult(
     }
 
     private Progress describeProgress(Instant now) {
-        Progress progress = new RebuildProgress(remainingPlan, snapshot, reports.results(), reports.failures()).toProgress();
+        Progress progress =
+                new RebuildProgress(remainingPlan, snapshot, reports.results(), reports.failures()).toProgress();
         Progress progressWithBacklog = backloggedNodes.isEmpty()
                 ? progress
                 : progress.appendDetail(String.join(", ", backloggedNodes)
@@ -71,7 +72,8 @@ record RebuildPollResult(
                 .keySet()
                 .forEach(target -> evidence.add(target + " has recorded "
                         + Plurals.format(remainingPlan.totalVolume(target).reads(), "range") + " of "
-                        + Plurals.format(remainingPlan.countKeyspaces(target), "keyspace") + ", each streamed from " + step.source()
+                        + Plurals.format(remainingPlan.countKeyspaces(target), "keyspace") + ", each streamed from "
+                        + step.source()
                         + " after its history of earlier rebuilds was cleared"));
         int rangeCount = snapshot.keyspaces().stream()
                 .mapToInt(keyspace -> keyspace.defaultAssignment().ranges().size())

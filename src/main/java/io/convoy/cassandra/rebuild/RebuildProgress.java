@@ -55,7 +55,8 @@ final class RebuildProgress {
         }
         String rangesText = totalRanges - remainingRanges + " of " + totalRanges + " ranges";
         return findOpenCall(target)
-                .map(openCall -> rangesText + ", streams " + openCall.call() + ", " + new ByteSize(openCall.receivedBytes()) + " so far")
+                .map(openCall -> rangesText + ", streams " + openCall.call() + ", "
+                        + new ByteSize(openCall.receivedBytes()) + " so far")
                 .orElse(rangesText);
     }
 

@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param pollBudget the maximum duration of one poll
  * @param maxConsecutiveFailures the number of consecutive failed calls on one node that fails the attempt
  */
-public record RebuildSettings(ByteSize callSize, Duration stallTimeout, Duration pollBudget, int maxConsecutiveFailures) {
+public record RebuildSettings(
+        ByteSize callSize, Duration stallTimeout, Duration pollBudget, int maxConsecutiveFailures) {
 
     public static final RebuildSettings DEFAULT =
             new RebuildSettings(ByteSize.parse("256GiB"), Duration.ofMinutes(10), Duration.ofSeconds(3), 8);

@@ -42,9 +42,11 @@ record RebuildSnapshot(
 
     private static final int MAX_SAMPLED_COORDINATORS = 24;
 
-    static RebuildSnapshot read(ClusterConnections clusterConnections, RebuildDatacenter step, RebuildClusterCache cache) {
+    static RebuildSnapshot read(
+            ClusterConnections clusterConnections, RebuildDatacenter step, RebuildClusterCache cache) {
         Ring ring = cache.getRing(clusterConnections);
-        RebuildNodes nodes = new RebuildNodes(addressesIn(ring, step.source()), addressesIn(ring, step.datacenter()), racksByAddress(ring));
+        RebuildNodes nodes = new RebuildNodes(
+                addressesIn(ring, step.source()), addressesIn(ring, step.datacenter()), racksByAddress(ring));
         StorageService jmx = connectToAnyNode(clusterConnections, nodes);
         Map<String, Replication> replications = SchemaReader.readAllReplications(clusterConnections.connectToAnyNode());
         // A keyspace that was dropped before the schema freeze has nothing to rebuild.
@@ -56,11 +58,15 @@ record RebuildSnapshot(
             Replication replication = replicationOf(name, replications);
             // Listing the ranges of a large ring is expensive for a node, and keyspaces with the same replication have
             // the same ranges.
-            List<OwnedRange> ownedRanges = rangesByReplication.computeIfAbsent(replication, ignored -> clusterConnections.rangeCache()
-                    .getOrLoad(name, replication, ring.fingerprint(), jmx)
-                    .ranges());
+            List<OwnedRange> ownedRanges =
+                    rangesByReplication.computeIfAbsent(replication, ignored -> clusterConnections
+                            .rangeCache()
+                            .getOrLoad(name, replication, ring.fingerprint(), jmx)
+                            .ranges());
             keyspacesToRebuild.add(new KeyspaceToRebuild(
-                    name, cache.getDefaultAssignment(step, replication, ownedRanges, nodes), cache.getKeyspaceBytes(name, clusterConnections, jmx.address())));
+                    name,
+                    cache.getDefaultAssignment(step, replication, ownedRanges, nodes),
+                    cache.getKeyspaceBytes(name, clusterConnections, jmx.address())));
         }
         return new RebuildSnapshot(
                 nodes,
@@ -69,7 +75,9 @@ record RebuildSnapshot(
                 hostIdsByAddress(ring, step.datacenter()),
                 Stream.concat(
                                 findEmptyDatacenters(nodes, step),
-                                keyspaceNames.stream().flatMap(name -> findMissingReplicas(name, replicationOf(name, replications), step)))
+                                keyspaceNames.stream()
+                                        .flatMap(name ->
+                                                findMissingReplicas(name, replicationOf(name, replications), step)))
                         .findFirst());
     }
 
@@ -100,7 +108,8 @@ record RebuildSnapshot(
         return replications.getOrDefault(keyspace, Replication.perDatacenter(Map.of()));
     }
 
-    private static Stream<String> findMissingReplicas(String keyspace, Replication replication, RebuildDatacenter step) {
+    private static Stream<String> findMissingReplicas(
+            String keyspace, Replication replication, RebuildDatacenter step) {
         return Stream.of(step.source(), step.datacenter())
                 .filter(datacenter -> replication.replicasIn(datacenter) == 0)
                 .map(datacenter -> "keyspace " + keyspace + " has no replica in " + datacenter + " (" + replication

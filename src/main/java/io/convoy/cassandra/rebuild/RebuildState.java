@@ -4,8 +4,8 @@ import io.convoy.cassandra.link.NodeBackoff;
 import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.RebuildCall;
 import io.convoy.cassandra.streams.RebuildPlan;
-import io.convoy.cassandra.streams.StreamedRanges;
 import io.convoy.cassandra.streams.StoredStreamedRanges;
+import io.convoy.cassandra.streams.StreamedRanges;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,8 @@ final class RebuildState {
      * @param hostIds the host ids of the new nodes, by address; stored state of any other node is discarded
      */
     RebuildState(List<KeyspaceToRebuild> keyspaces, RebuildMemory memory, Map<String, String> hostIds) {
-        StoredStreamedRanges storedRanges = memory.ranges().orElseGet(() -> new StoredStreamedRanges(Map.of(), Map.of()));
+        StoredStreamedRanges storedRanges =
+                memory.ranges().orElseGet(() -> new StoredStreamedRanges(Map.of(), Map.of()));
         this.ledger = StreamedRanges.restore(keyspaces, storedRanges, hostIds);
         this.hostIds = hostIds;
         this.failuresByNode = new HashMap<>(memory.backoffByNode());
@@ -40,15 +41,18 @@ final class RebuildState {
                 .forEach(this::importLegacyRanges);
         memory.calls().orElse(List.of()).forEach(call -> ledger.decodeCall(
                         call.target(), call.keyspace(), call.reads(), storedRanges)
-                .ifPresent(rebuildCall ->
-                        openCallsByNode.put(call.target(), new OpenRebuildCall(rebuildCall, call.historyClearedAt(), call.received(), call.lastProgressAt()))));
+                .ifPresent(rebuildCall -> openCallsByNode.put(
+                        call.target(),
+                        new OpenRebuildCall(
+                                rebuildCall, call.historyClearedAt(), call.received(), call.lastProgressAt()))));
         failuresByNode.keySet().retainAll(hostIds.keySet());
         openCallsByNode.keySet().retainAll(hostIds.keySet());
     }
 
     private void importLegacyRanges(RebuildMemory.LegacyStreamedRanges legacy) {
         legacy.keyspaces()
-                .forEach(keyspace -> ledger.recordLegacyRanges(legacy.target(), keyspace, legacy.source(), legacy.ring(), legacy.ranges()));
+                .forEach(keyspace -> ledger.recordLegacyRanges(
+                        legacy.target(), keyspace, legacy.source(), legacy.ring(), legacy.ranges()));
     }
 
     StreamedRanges ledger() {
@@ -74,7 +78,8 @@ final class RebuildState {
     Set<String> selectActiveNodes(RebuildPlan plan, Set<String> liveNodes, int maxActiveNodes, Instant now) {
         Set<String> activeNodes = new TreeSet<>(openCallsByNode.keySet());
         for (String target : plan.incompleteTargets()) {
-            long liveActiveCount = activeNodes.stream().filter(liveNodes::contains).count();
+            long liveActiveCount =
+                    activeNodes.stream().filter(liveNodes::contains).count();
             if (liveActiveCount < maxActiveNodes && liveNodes.contains(target) && canStartCall(target, now)) {
                 activeNodes.add(target);
             }
@@ -94,7 +99,9 @@ final class RebuildState {
         if (!report.completedCalls().isEmpty()) {
             failuresByNode.remove(target);
         }
-        report.failure().ifPresent(reason -> failuresByNode.put(target, failuresOf(target).withFailure(reason, now)));
+        report.failure()
+                .ifPresent(
+                        reason -> failuresByNode.put(target, failuresOf(target).withFailure(reason, now)));
     }
 
     RebuildMemory toMemory() {
@@ -102,12 +109,19 @@ final class RebuildState {
                 List.of(),
                 failuresByNode,
                 java.util.Optional.of(ledger.toStored(hostIds)),
-                java.util.Optional.of(openCallsByNode.values().stream().map(this::toStoredCall).toList()));
+                java.util.Optional.of(openCallsByNode.values().stream()
+                        .map(this::toStoredCall)
+                        .toList()));
     }
 
     private RebuildMemory.StoredCall toStoredCall(OpenRebuildCall openCall) {
         RebuildCall call = openCall.call();
         return new RebuildMemory.StoredCall(
-                call.target(), call.keyspace(), ledger.encodeCall(call), openCall.historyClearedAt(), openCall.receivedBytes(), openCall.lastProgressAt());
+                call.target(),
+                call.keyspace(),
+                ledger.encodeCall(call),
+                openCall.historyClearedAt(),
+                openCall.receivedBytes(),
+                openCall.lastProgressAt());
     }
 }

@@ -2,9 +2,9 @@ package io.convoy.cassandra.rebuild;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.NodeBackoff;
 import io.convoy.cassandra.streams.RebuildPlan;
-import io.convoy.base.Plurals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +20,8 @@ final class RebuildWarnings {
     private RebuildWarnings() {}
 
     /** Returns a message if one node's calls have failed too many times in a row. */
-    static Optional<String> repeatedFailureMessage(RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings) {
+    static Optional<String> repeatedFailureMessage(
+            RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings) {
         return snapshot.hostIds().keySet().stream()
                 .filter(target -> state.failuresOf(target).failures() >= settings.maxConsecutiveFailures())
                 .findFirst()
@@ -33,10 +34,13 @@ final class RebuildWarnings {
      * Returns a message if a stream has received nothing for longer than the stall timeout. An operator must then act,
      * because only restarting a Cassandra process ends such a stream.
      */
-    static Optional<String> stalledStreamMessage(RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings, Instant now) {
+    static Optional<String> stalledStreamMessage(
+            RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings, Instant now) {
         return state.openCallsByNode().values().stream()
-                .filter(openCall -> snapshot.liveNodes().contains(openCall.call().target()))
-                .filter(openCall -> Duration.between(openCall.lastProgressAt(), now).compareTo(settings.stallTimeout()) > 0)
+                .filter(openCall ->
+                        snapshot.liveNodes().contains(openCall.call().target()))
+                .filter(openCall ->
+                        Duration.between(openCall.lastProgressAt(), now).compareTo(settings.stallTimeout()) > 0)
                 .findFirst()
                 .map(openCall -> describeStall(snapshot, openCall, now));
     }
@@ -45,10 +49,12 @@ final class RebuildWarnings {
         Set<String> downNodes = new TreeSet<>(openCall.call().sources());
         downNodes.removeAll(snapshot.liveNodes());
         String peerState = downNodes.isEmpty() ? "UP" : "DOWN: " + String.join(", ", downNodes);
-        String sourceToRestart =
-                openCall.call().sources().size() == 1 ? String.join("", openCall.call().sources()) : "the source that hangs";
+        String sourceToRestart = openCall.call().sources().size() == 1
+                ? String.join("", openCall.call().sources())
+                : "the source that hangs";
         return "Rebuild of " + openCall.call().target() + " has received nothing for "
-                + DurationText.format(Duration.between(openCall.lastProgressAt(), now)) + ", after " + new ByteSize(openCall.receivedBytes())
+                + DurationText.format(Duration.between(openCall.lastProgressAt(), now)) + ", after "
+                + new ByteSize(openCall.receivedBytes())
                 + " of " + openCall.call() + ", which its peers see " + peerState
                 + ". Cassandra cannot stop a stream: restart " + sourceToRestart + ", or "
                 + openCall.call().target() + "; the rest is then streamed again";
@@ -56,7 +62,11 @@ final class RebuildWarnings {
 
     /** Describes what the rebuild is waiting for, or returns empty if nothing delays it. */
     static Optional<String> describeDelays(
-            RebuildSnapshot snapshot, RebuildPlan remainingPlan, RebuildState state, Map<String, String> unreachableNodes, Instant now) {
+            RebuildSnapshot snapshot,
+            RebuildPlan remainingPlan,
+            RebuildState state,
+            Map<String, String> unreachableNodes,
+            Instant now) {
         List<String> delays = new ArrayList<>();
         Set<String> downNodes = new TreeSet<>(remainingPlan.incompleteTargets());
         downNodes.removeAll(snapshot.liveNodes());
@@ -78,8 +88,8 @@ final class RebuildWarnings {
         }
         Set<String> downNodes = new TreeSet<>();
         remainingPlan.uncoveredRanges().forEach(uncoveredRange -> downNodes.addAll(uncoveredRange.downSources()));
-        return Optional.of(Plurals.format(remainingPlan.uncoveredRanges().size(), "range waits", "ranges wait") + " for "
-                + String.join(", ", downNodes) + ": without them, a write that only they have could be lost");
+        return Optional.of(Plurals.format(remainingPlan.uncoveredRanges().size(), "range waits", "ranges wait")
+                + " for " + String.join(", ", downNodes) + ": without them, a write that only they have could be lost");
     }
 
     private static String describeLastFailure(String target, NodeBackoff failures, Instant now) {

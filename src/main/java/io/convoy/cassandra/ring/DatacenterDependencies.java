@@ -30,7 +30,8 @@ public final class DatacenterDependencies {
     }
 
     /** Lists the keyspaces that have replicas in the datacenter, except those that cannot leave it before its nodes do. */
-    public static List<String> listDependentKeyspaces(Map<String, Replication> keyspaces, String datacenter, boolean isOperatorManaged) {
+    public static List<String> listDependentKeyspaces(
+            Map<String, Replication> keyspaces, String datacenter, boolean isOperatorManaged) {
         return keyspaces.entrySet().stream()
                 .filter(keyspace -> !isRemovedAfterNodes(keyspace.getKey(), keyspace.getValue(), isOperatorManaged))
                 .filter(keyspace -> keyspace.getValue().replicasIn(datacenter) > 0)
@@ -63,7 +64,8 @@ public final class DatacenterDependencies {
      * datacenter has copies. Cassandra enforces this for system_auth, and k8ssandra-operator for some more keyspaces.
      */
     private static boolean isRemovedAfterNodes(String keyspace, Replication replication, boolean isOperatorManaged) {
-        boolean isRetained = isOperatorManaged ? Keyspace.isManagedByK8ssandra(keyspace) : keyspace.equals(Keyspace.SYSTEM_AUTH);
+        boolean isRetained =
+                isOperatorManaged ? Keyspace.isManagedByK8ssandra(keyspace) : keyspace.equals(Keyspace.SYSTEM_AUTH);
         return isRetained
                 && replication.factors().values().stream()
                                 .filter(factor -> factor > 0)

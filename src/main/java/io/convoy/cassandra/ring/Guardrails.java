@@ -73,7 +73,8 @@ public final class Guardrails {
         return new NodeGuardrails(node.address(), enforced, settings, Optional.empty());
     }
 
-    private static void setGuardrail(MBeanServerConnection beans, String name, boolean value) throws IOException, JMException {
+    private static void setGuardrail(MBeanServerConnection beans, String name, boolean value)
+            throws IOException, JMException {
         beans.setAttribute(GUARDRAILS, new Attribute(name, value));
     }
 

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.ring;
 
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.link.UnreachableException;
@@ -28,7 +28,8 @@ public record NodeStatusSample(
         Set<String> nodesInTransition,
         String jmxFailure) {
 
-    private static final ObjectName STREAM_MANAGER = StorageService.toObjectName("org.apache.cassandra.net:type=StreamManager");
+    private static final ObjectName STREAM_MANAGER =
+            StorageService.toObjectName("org.apache.cassandra.net:type=StreamManager");
 
     public NodeStatusSample {
         streams = List.copyOf(streams);
@@ -70,7 +71,8 @@ public record NodeStatusSample(
 
     private static boolean isIdleByJmx(String address, ClusterConnections clusterConnections) {
         try {
-            return clusterConnections.jmxNode(address)
+            return clusterConnections
+                    .jmxNode(address)
                     .call(beans -> beans.getAttribute(STREAM_MANAGER, "CurrentStreams") instanceof Set<?> streams
                             && streams.isEmpty());
         } catch (UnreachableException | NodeRefusedException e) {

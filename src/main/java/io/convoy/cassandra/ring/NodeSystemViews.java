@@ -1,8 +1,8 @@
 package io.convoy.cassandra.ring;
 
 import io.convoy.base.ByteSize;
-import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import java.util.ArrayList;
@@ -24,8 +24,9 @@ record NodeSystemViews(
 
     static NodeSystemViews read(NodeLocalTables views) {
         return new NodeSystemViews(
-                readIfSupported(() ->
-                        views.readStreams().stream().filter(StreamPlan::isRunning).toList()),
+                readIfSupported(() -> views.readStreams().stream()
+                        .filter(StreamPlan::isRunning)
+                        .toList()),
                 readIfSupported(views::listRepairingKeyspaces),
                 views.readClients(),
                 views.readAvailableRanges().keySet().stream().sorted().toList(),

@@ -24,11 +24,15 @@ public record Peer(
         int tokenCount) {
 
     static Peer fromLocalRow(Row row, int nativePort) {
-        return of(row, readAddress(row, "broadcast_address"), new Endpoint(readAddress(row, "rpc_address"), nativePort));
+        return of(
+                row, readAddress(row, "broadcast_address"), new Endpoint(readAddress(row, "rpc_address"), nativePort));
     }
 
     static Peer fromPeerRow(Row row) {
-        return of(row, readAddress(row, "peer"), new Endpoint(readAddress(row, "native_address"), row.getInt("native_port")));
+        return of(
+                row,
+                readAddress(row, "peer"),
+                new Endpoint(readAddress(row, "native_address"), row.getInt("native_port")));
     }
 
     private static Peer of(Row row, String address, Endpoint cqlEndpoint) {

@@ -51,12 +51,14 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
 
     public static Ring read(CqlNode node) {
         Row localRow = node.queryRows(SELECT_LOCAL).get(0);
-        List<Row> peerRows = node.queryRows(SELECT_PEERS).stream().filter(Ring::isComplete).toList();
+        List<Row> peerRows =
+                node.queryRows(SELECT_PEERS).stream().filter(Ring::isComplete).toList();
         return new Ring(
                 Objects.requireNonNull(localRow.getString("cluster_name")),
                 Objects.requireNonNull(localRow.getString("partitioner")),
                 Stream.concat(
-                                Stream.of(Peer.fromLocalRow(localRow, node.endpoint().port())),
+                                Stream.of(Peer.fromLocalRow(
+                                        localRow, node.endpoint().port())),
                                 peerRows.stream().map(Peer::fromPeerRow))
                         .toList(),
                 computeFingerprint(Stream.concat(Stream.of(localRow), peerRows.stream())));

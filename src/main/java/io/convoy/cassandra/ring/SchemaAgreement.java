@@ -33,7 +33,8 @@ public final class SchemaAgreement {
         }
         Map<String, String> nodesByVersion = new TreeMap<>();
         versions.results()
-                .forEach((address, version) -> nodesByVersion.merge(version, address, (first, second) -> first + ", " + second));
+                .forEach((address, version) ->
+                        nodesByVersion.merge(version, address, (first, second) -> first + ", " + second));
         return nodesByVersion.size() <= 1
                 ? Optional.empty()
                 : Optional.of(nodesByVersion.entrySet().stream()

@@ -41,7 +41,9 @@ public final class SchemaReader {
 
     /** Reads a keyspace's replication, or returns empty if the keyspace does not exist. */
     public static Optional<Replication> readReplication(CqlNode node, String keyspace) {
-        return node.queryRows("SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = ?", keyspace).stream()
+        return node
+                .queryRows("SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = ?", keyspace)
+                .stream()
                 .map(SchemaReader::parseReplication)
                 .findFirst();
     }
@@ -79,7 +81,8 @@ public final class SchemaReader {
      * updates, for example, are never hinted.
      */
     public static boolean canMissWritesWithoutHints(CqlNode node, Keyspace keyspace) {
-        return keyspace.mayLoseHints() || !readCounterTables(node, keyspace.name()).isEmpty();
+        return keyspace.mayLoseHints()
+                || !readCounterTables(node, keyspace.name()).isEmpty();
     }
 
     /** Reads the replication of each keyspace, by name. */
@@ -99,7 +102,8 @@ public final class SchemaReader {
         return Stream.of("tables", "views")
                 .flatMap(kind -> node.queryRows("SELECT * FROM system_schema." + kind).stream())
                 .collect(Collectors.groupingBy(
-                        row -> requireText(row, "keyspace_name"), Collectors.mapping(SchemaReader::parseTable, Collectors.toList())));
+                        row -> requireText(row, "keyspace_name"),
+                        Collectors.mapping(SchemaReader::parseTable, Collectors.toList())));
     }
 
     private static Keyspace.Table parseTable(Row row) {
@@ -107,7 +111,10 @@ public final class SchemaReader {
         boolean cdcEnabled = row.getColumnDefinitions().contains("cdc") && row.getBoolean("cdc");
         boolean isView = row.getColumnDefinitions().contains("view_name");
         return new Keyspace.Table(
-                requireText(row, isView ? "view_name" : "table_name"), row.getInt("gc_grace_seconds"), cdcEnabled, isView);
+                requireText(row, isView ? "view_name" : "table_name"),
+                row.getInt("gc_grace_seconds"),
+                cdcEnabled,
+                isView);
     }
 
     private static Replication parseReplication(Row row) {

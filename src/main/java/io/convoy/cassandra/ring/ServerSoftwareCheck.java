@@ -22,7 +22,8 @@ public final class ServerSoftwareCheck {
      */
     public static void requireCassandra(CqlNode node) {
         Row localRow = node.queryRows("SELECT * FROM system.local").get(0);
-        Set<String> columns = StreamSupport.stream(localRow.getColumnDefinitions().spliterator(), false)
+        Set<String> columns = StreamSupport.stream(
+                        localRow.getColumnDefinitions().spliterator(), false)
                 .map(column -> column.getName().asInternal())
                 .collect(Collectors.toSet());
         DatabaseIdentity identity = new DatabaseIdentity(

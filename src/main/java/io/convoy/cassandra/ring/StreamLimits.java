@@ -2,8 +2,8 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeRefusedException;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
 import java.util.Collection;
 import java.util.List;
@@ -32,10 +32,15 @@ final class StreamLimits {
      * Returns the lowest limit of these nodes in bytes per second. The result is empty if no node is limited or none
      * reports its limits, as before Cassandra 4.1.
      */
-    static Optional<ByteSize> readLowestLimit(Collection<String> nodes, ClusterConnections clusterConnections, Executor executor) {
-        OptionalDouble lowest = NodeResponses.queryAll(nodes, node -> readNodeLimit(node, clusterConnections), executor).results().values().stream()
-                .flatMapToDouble(OptionalDouble::stream)
-                .min();
+    static Optional<ByteSize> readLowestLimit(
+            Collection<String> nodes, ClusterConnections clusterConnections, Executor executor) {
+        OptionalDouble lowest =
+                NodeResponses.queryAll(nodes, node -> readNodeLimit(node, clusterConnections), executor)
+                        .results()
+                        .values()
+                        .stream()
+                        .flatMapToDouble(OptionalDouble::stream)
+                        .min();
         return lowest.isPresent()
                 ? Optional.of(new ByteSize((long) (lowest.getAsDouble() * MEBIBYTE)))
                 : Optional.empty();
@@ -44,8 +49,9 @@ final class StreamLimits {
     private static OptionalDouble readNodeLimit(String node, ClusterConnections clusterConnections) {
         try {
             return LIMIT_ATTRIBUTES.stream()
-                    .mapToDouble(limit -> ((Number)
-                                    clusterConnections.jmxNode(node).call(beans -> beans.getAttribute(STORAGE_SERVICE, limit)))
+                    .mapToDouble(limit -> ((Number) clusterConnections
+                                    .jmxNode(node)
+                                    .call(beans -> beans.getAttribute(STORAGE_SERVICE, limit)))
                             .doubleValue())
                     .filter(limit -> limit > 0)
                     .min();

@@ -4,9 +4,9 @@ import io.convoy.base.ByteSize;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeResponses;
-import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeRefusedException;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.ClientConnection;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.RingMember;
@@ -52,11 +52,16 @@ public final class TopologyObserver implements TopologySource {
         CqlNode node = clusterConnections.connectToAnyNode();
         ServerSoftwareCheck.requireCassandra(node);
         Ring ring = Ring.of(clusterConnections, node);
-        NodeResponses<NodeJmxStatus> jmxStatuses =
-                NodeResponses.queryAll(ring.addresses(), address -> NodeJmxStatus.read(clusterConnections.storageService(address)), connections.executor());
+        NodeResponses<NodeJmxStatus> jmxStatuses = NodeResponses.queryAll(
+                ring.addresses(),
+                address -> NodeJmxStatus.read(clusterConnections.storageService(address)),
+                connections.executor());
         NodeResponses<NodeSystemViews> systemViews = NodeResponses.queryAll(
-                ring.addresses(), address -> NodeSystemViews.read(new NodeLocalTables(clusterConnections.cqlNode(address))), connections.executor());
-        GossipView gossip = GossipView.readFromFirstReachable(List.copyOf(jmxStatuses.results().keySet()), clusterConnections);
+                ring.addresses(),
+                address -> NodeSystemViews.read(new NodeLocalTables(clusterConnections.cqlNode(address))),
+                connections.executor());
+        GossipView gossip = GossipView.readFromFirstReachable(
+                List.copyOf(jmxStatuses.results().keySet()), clusterConnections);
         Roles roles = readRoles(node);
         return new Topology(
                 ring.clusterName(),
@@ -69,16 +74,22 @@ public final class TopologyObserver implements TopologySource {
                 groupBySchemaVersion(ring, jmxStatuses),
                 roles.superusers(),
                 listClientConnections(systemViews, roles),
-                clusterConnections.sampleClientUsage(jmxStatuses.results().keySet(), connections.executor()).excludingTools(tools),
+                clusterConnections
+                        .sampleClientUsage(jmxStatuses.results().keySet(), connections.executor())
+                        .excludingTools(tools),
                 sumKeyspaceSizes(systemViews),
-                StreamLimits.readLowestLimit(jmxStatuses.results().keySet(), clusterConnections, connections.executor()),
+                StreamLimits.readLowestLimit(
+                        jmxStatuses.results().keySet(), clusterConnections, connections.executor()),
                 systemViews.results().values().stream()
                         .anyMatch(nodeViews -> nodeViews.settings().hasValue("stream_entire_sstables", "true")),
                 readConfiguration(node, roles, jmxStatuses, systemViews));
     }
 
     private ClusterConfiguration readConfiguration(
-            CqlNode node, Roles roles, NodeResponses<NodeJmxStatus> jmxStatuses, NodeResponses<NodeSystemViews> systemViews) {
+            CqlNode node,
+            Roles roles,
+            NodeResponses<NodeJmxStatus> jmxStatuses,
+            NodeResponses<NodeSystemViews> systemViews) {
         Map<String, EffectiveSettings> settings = new TreeMap<>();
         systemViews.results().forEach((address, nodeViews) -> settings.put(address, nodeViews.settings()));
         return new ClusterConfiguration(
@@ -108,10 +119,15 @@ public final class TopologyObserver implements TopologySource {
     }
 
     private static RingMember toMember(
-            Peer peer, GossipView gossip, NodeResponses<NodeJmxStatus> jmxStatuses, NodeResponses<NodeSystemViews> systemViews) {
+            Peer peer,
+            GossipView gossip,
+            NodeResponses<NodeJmxStatus> jmxStatuses,
+            NodeResponses<NodeSystemViews> systemViews) {
         String address = peer.address();
-        Optional<NodeJmxStatus> jmxStatus = Optional.ofNullable(jmxStatuses.results().get(address));
-        Optional<NodeSystemViews> nodeViews = Optional.ofNullable(systemViews.results().get(address));
+        Optional<NodeJmxStatus> jmxStatus =
+                Optional.ofNullable(jmxStatuses.results().get(address));
+        Optional<NodeSystemViews> nodeViews =
+                Optional.ofNullable(systemViews.results().get(address));
         return new RingMember(
                 address,
                 peer.hostId(),
@@ -141,7 +157,8 @@ public final class TopologyObserver implements TopologySource {
         return versions;
     }
 
-    private static List<ClientConnection> listClientConnections(NodeResponses<NodeSystemViews> systemViews, Roles roles) {
+    private static List<ClientConnection> listClientConnections(
+            NodeResponses<NodeSystemViews> systemViews, Roles roles) {
         List<ClientConnection> clients = new ArrayList<>();
         systemViews.results().forEach((address, node) -> node.clients().stream()
                 .map(client -> new ClientConnection(

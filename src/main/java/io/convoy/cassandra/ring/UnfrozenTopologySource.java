@@ -52,12 +52,14 @@ final class UnfrozenTopologySource implements TopologySource {
                 withOriginalGuardrails(topology.configuration(), originals));
     }
 
-    private static ClusterConfiguration withOriginalGuardrails(ClusterConfiguration configuration, List<NodeGuardrails.GuardrailSetting> originals) {
+    private static ClusterConfiguration withOriginalGuardrails(
+            ClusterConfiguration configuration, List<NodeGuardrails.GuardrailSetting> originals) {
         Map<String, EffectiveSettings> settings = new HashMap<>(configuration.settings());
         for (NodeGuardrails.GuardrailSetting original : originals) {
             settings.computeIfPresent(
                     original.node(),
-                    (node, frozenSettings) -> frozenSettings.withOverrides(Map.of(toYamlKey(original.name()), original.value())));
+                    (node, frozenSettings) ->
+                            frozenSettings.withOverrides(Map.of(toYamlKey(original.name()), original.value())));
         }
         return new ClusterConfiguration(
                 settings,

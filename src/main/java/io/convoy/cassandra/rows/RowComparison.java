@@ -36,19 +36,28 @@ public final class RowComparison {
      * read loses at most one page of progress.
      */
     public SubrangeProgress advance(
-            SubrangeProgress previous, TokenSubrange subrange, CqlNode left, CqlNode right, Instant now, long deadlineNanos) {
-        RowSources sources = new RowSources(new RowReader(left.session(), layout), new RowReader(right.session(), layout));
+            SubrangeProgress previous,
+            TokenSubrange subrange,
+            CqlNode left,
+            CqlNode right,
+            Instant now,
+            long deadlineNanos) {
+        RowSources sources =
+                new RowSources(new RowReader(left.session(), layout), new RowReader(right.session(), layout));
         return advance(previous, subrange, sources, now, deadlineNanos);
     }
 
     /** The readers of the two datacenters. */
     record RowSources(RowSource left, RowSource right) {}
 
-    SubrangeProgress advance(SubrangeProgress previous, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
+    SubrangeProgress advance(
+            SubrangeProgress previous, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
         SubrangeProgress progress = previous;
         try {
             progress = previous.withSuspects(recheckSuspects(previous.suspects(), sources, now));
-            return progress.ended() || progress.isFull() ? progress.withoutFailures() : scanRows(progress, subrange, sources, now, deadlineNanos);
+            return progress.ended() || progress.isFull()
+                    ? progress.withoutFailures()
+                    : scanRows(progress, subrange, sources, now, deadlineNanos);
         } catch (UnreachableException e) {
             return progress.withFailure(String.valueOf(e.getMessage()));
         }
@@ -70,7 +79,8 @@ public final class RowComparison {
         Map<RowKey, CompletableFuture<Optional<SuspectRow>>> pendingChecks = new HashMap<>();
         Map<RowKey, SuspectRow> remaining = new TreeMap<>();
         suspects.forEach((key, suspect) -> {
-            pendingChecks.put(key, readPair(key, sources).thenApply(pair -> suspect.afterRecheck(findDifference(pair), now)));
+            pendingChecks.put(
+                    key, readPair(key, sources).thenApply(pair -> suspect.afterRecheck(findDifference(pair), now)));
             if (pendingChecks.size() >= SubrangeProgress.MAX_SUSPECTS) {
                 awaitRechecks(pendingChecks, remaining);
             }
@@ -83,8 +93,10 @@ public final class RowComparison {
      * Waits for the pending rechecks. They run in batches, because a connection carries only a limited number of
      * concurrent requests.
      */
-    private static void awaitRechecks(Map<RowKey, CompletableFuture<Optional<SuspectRow>>> pendingChecks, Map<RowKey, SuspectRow> remaining) {
-        pendingChecks.forEach((key, result) -> PagedRows.awaitResult(result).ifPresent(suspect -> remaining.put(key, suspect)));
+    private static void awaitRechecks(
+            Map<RowKey, CompletableFuture<Optional<SuspectRow>>> pendingChecks, Map<RowKey, SuspectRow> remaining) {
+        pendingChecks.forEach(
+                (key, result) -> PagedRows.awaitResult(result).ifPresent(suspect -> remaining.put(key, suspect)));
         pendingChecks.clear();
     }
 
@@ -92,7 +104,11 @@ public final class RowComparison {
         boolean staticRow = layout.isClustered() && key.clustering().isEmpty();
         CompletionStage<Optional<RowValues>> leftResult = sources.left().readRow(key);
         CompletionStage<Optional<RowValues>> rightResult = sources.right().readRow(key);
-        return leftResult.thenCombine(rightResult, (leftRow, rightRow) -> new RowPair(leftRow.orElse(null), rightRow.orElse(null), staticRow, true))
+        return leftResult
+                .thenCombine(
+                        rightResult,
+                        (leftRow, rightRow) ->
+                                new RowPair(leftRow.orElse(null), rightRow.orElse(null), staticRow, true))
                 .toCompletableFuture();
     }
 
@@ -100,7 +116,8 @@ public final class RowComparison {
         return RowDifference.of(pair, layout.dataColumns(pair.staticRow()));
     }
 
-    private SubrangeProgress scanRows(SubrangeProgress start, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
+    private SubrangeProgress scanRows(
+            SubrangeProgress start, TokenSubrange subrange, RowSources sources, Instant now, long deadlineNanos) {
         ScanState scan = new ScanState(start);
         try {
             RowMergeIterator merge = new RowMergeIterator(
@@ -140,8 +157,9 @@ public final class RowComparison {
 
         void add(RowPair pair, Instant now) {
             findDifference(pair)
-                    .ifPresent(difference ->
-                            suspects.putIfAbsent(layout.rowKeyOf(pair), SuspectRow.of(layout.tokenOf(pair.anyPresentRow()), difference, now)));
+                    .ifPresent(difference -> suspects.putIfAbsent(
+                            layout.rowKeyOf(pair),
+                            SuspectRow.of(layout.tokenOf(pair.anyPresentRow()), difference, now)));
             rows += pair.staticRow() ? 0 : 1;
             if (pair.resumable()) {
                 resumePoint = pair;

@@ -26,7 +26,9 @@ record RowDifference(List<ColumnMismatch> mismatches) {
     record ColumnMismatch(String signature, long newerWriteTime, long olderWriteTime) {}
 
     RowDifference {
-        mismatches = mismatches.stream().sorted(Comparator.comparingLong(ColumnMismatch::newerWriteTime)).toList();
+        mismatches = mismatches.stream()
+                .sorted(Comparator.comparingLong(ColumnMismatch::newerWriteTime))
+                .toList();
     }
 
     /** Compares the two versions of a row. The result is empty if their values, write times and TTLs are equal. */
@@ -39,25 +41,31 @@ record RowDifference(List<ColumnMismatch> mismatches) {
         }
         if (mismatches.isEmpty() && !pair.staticRow() && (pair.left() == null) != (pair.right() == null)) {
             String side = pair.left() == null ? "right" : "left";
-            mismatches.add(new ColumnMismatch("the row itself:" + side, DataColumn.NEVER_WRITTEN, DataColumn.NEVER_WRITTEN));
+            mismatches.add(
+                    new ColumnMismatch("the row itself:" + side, DataColumn.NEVER_WRITTEN, DataColumn.NEVER_WRITTEN));
         }
         return mismatches.isEmpty() ? Optional.empty() : Optional.of(new RowDifference(mismatches));
     }
 
-    private static ColumnMismatch describeMismatch(DataColumn column, @Nullable RowValues left, @Nullable RowValues right) {
+    private static ColumnMismatch describeMismatch(
+            DataColumn column, @Nullable RowValues left, @Nullable RowValues right) {
         long leftWriteTime = column.readWriteTime(left);
         long rightWriteTime = column.readWriteTime(right);
         long newerWriteTime = Math.max(leftWriteTime, rightWriteTime);
         long olderWriteTime = Math.min(leftWriteTime, rightWriteTime);
         if (!column.lastWriteWins() || leftWriteTime == rightWriteTime) {
             String versions = describeVersion(column, left) + "|" + describeVersion(column, right);
-            return new ColumnMismatch(column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
+            return new ColumnMismatch(
+                    column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
         }
         String side = leftWriteTime < rightWriteTime ? "left" : "right";
         // If the lagging side has no value, it may have received a deletion. The signature then depends on the other
         // side's write time.
         return new ColumnMismatch(
-                column.name() + ":" + side + (olderWriteTime == DataColumn.NEVER_WRITTEN ? " lacks " + newerWriteTime : " has " + olderWriteTime),
+                column.name() + ":" + side
+                        + (olderWriteTime == DataColumn.NEVER_WRITTEN
+                                ? " lacks " + newerWriteTime
+                                : " has " + olderWriteTime),
                 newerWriteTime,
                 olderWriteTime);
     }
@@ -82,11 +90,17 @@ record RowDifference(List<ColumnMismatch> mismatches) {
 
     /** Returns the write time up to which all writes have reached both sides. */
     long replicatedUpTo() {
-        return mismatches.stream().mapToLong(ColumnMismatch::olderWriteTime).min().orElseThrow();
+        return mismatches.stream()
+                .mapToLong(ColumnMismatch::olderWriteTime)
+                .min()
+                .orElseThrow();
     }
 
     /** Returns the write time of the newest value that one side lacks. */
     long newestWriteTime() {
-        return mismatches.stream().mapToLong(ColumnMismatch::newerWriteTime).max().orElseThrow();
+        return mismatches.stream()
+                .mapToLong(ColumnMismatch::newerWriteTime)
+                .max()
+                .orElseThrow();
     }
 }

@@ -34,6 +34,8 @@ record RowKey(PartitionKey partition, List<String> clustering) implements Compar
 
     @Override
     public String toString() {
-        return clustering.isEmpty() ? partition.toString() : partition + CLUSTERING_SEPARATOR + String.join(".", clustering);
+        return clustering.isEmpty()
+                ? partition.toString()
+                : partition + CLUSTERING_SEPARATOR + String.join(".", clustering);
     }
 }

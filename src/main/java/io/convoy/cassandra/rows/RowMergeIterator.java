@@ -72,7 +72,11 @@ final class RowMergeIterator implements Iterator<RowPair> {
      * @param resumedPartition the partition in the middle of which the rows start; its static columns have already been
      *     emitted
      */
-    RowMergeIterator(TableRowLayout layout, Iterator<RowValues> left, Iterator<RowValues> right, Optional<PartitionKey> resumedPartition) {
+    RowMergeIterator(
+            TableRowLayout layout,
+            Iterator<RowValues> left,
+            Iterator<RowValues> right,
+            Optional<PartitionKey> resumedPartition) {
         this.layout = layout;
         this.resumedPartition = resumedPartition;
         this.left = new RowCursor(left);
@@ -129,11 +133,17 @@ final class RowMergeIterator implements Iterator<RowPair> {
     private void startPartition() {
         RowValues leftRow = left.next;
         RowValues rightRow = right.next;
-        RowValues first = leftRow != null && (rightRow == null || layout.comparePartitions(leftRow, rightRow) <= 0) ? leftRow : rightRow;
+        RowValues first = leftRow != null && (rightRow == null || layout.comparePartitions(leftRow, rightRow) <= 0)
+                ? leftRow
+                : rightRow;
         currentPartition = first;
         if (first != null && layout.hasStaticColumns()) {
             if (!resumedPartition.equals(Optional.of(layout.partitionKeyOf(first)))) {
-                readyPairs.add(new RowPair(left.isInPartition(first) ? leftRow : null, right.isInPartition(first) ? rightRow : null, true, true));
+                readyPairs.add(new RowPair(
+                        left.isInPartition(first) ? leftRow : null,
+                        right.isInPartition(first) ? rightRow : null,
+                        true,
+                        true));
             }
             resumedPartition = Optional.empty();
             skipStaticOnlyRow(left, first);
@@ -181,6 +191,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
     }
 
     private void emitUnmatched(RowCursor side, RowValues row, boolean resumable) {
-        readyPairs.add(side == left ? new RowPair(row, null, false, resumable) : new RowPair(null, row, false, resumable));
+        readyPairs.add(
+                side == left ? new RowPair(row, null, false, resumable) : new RowPair(null, row, false, resumable));
     }
 }

@@ -40,8 +40,11 @@ final class RowReader implements RowSource {
         List<BoundStatement> queries = new ArrayList<>();
         progress.last().ifPresent(lastKey -> queries.addAll(queriesForRestOfToken(lastKey, progress.token())));
         long startToken = progress.last().isPresent() ? progress.token() : subrange.after();
-        queries.add(prepareStatement(statements.selectTokenRange()).setLong(0, startToken).setLong(1, subrange.until()));
-        return new PagedRows(session, queries, Math.max(1, FIRST_PAGE_ROWS >> progress.failures()), progress.failures() == 0);
+        queries.add(prepareStatement(statements.selectTokenRange())
+                .setLong(0, startToken)
+                .setLong(1, subrange.until()));
+        return new PagedRows(
+                session, queries, Math.max(1, FIRST_PAGE_ROWS >> progress.failures()), progress.failures() == 0);
     }
 
     /**
@@ -51,7 +54,8 @@ final class RowReader implements RowSource {
     private List<BoundStatement> queriesForRestOfToken(RowKey lastKey, long token) {
         List<BoundStatement> queries = new ArrayList<>();
         if (layout.isClustered() && lastKey.clustering().isEmpty()) {
-            queries.add(bindHexValues(statements.selectPartition(), lastKey.partition().hexValues()));
+            queries.add(bindHexValues(
+                    statements.selectPartition(), lastKey.partition().hexValues()));
         }
         for (int equalColumns = lastKey.clustering().size() - 1; equalColumns >= 0; equalColumns--) {
             List<String> values = new ArrayList<>(lastKey.partition().hexValues());
@@ -66,7 +70,8 @@ final class RowReader implements RowSource {
     }
 
     private List<PartitionKey> readPartitionKeys(long token) {
-        BoundStatement query = prepareStatement(statements.selectPartitionsOfToken()).setLong(0, token);
+        BoundStatement query =
+                prepareStatement(statements.selectPartitionsOfToken()).setLong(0, token);
         List<PartitionKey> partitions = new ArrayList<>();
         PagedRows.awaitResult(session.executeAsync(query).toCompletableFuture())
                 .currentPage()

@@ -24,8 +24,8 @@ public record SubrangeProgress(
         Optional<RowKey> last,
         long rows,
         boolean ended,
-        int failures,@JsonProperty("trouble") 
-        String lastFailure,
+        int failures,
+        @JsonProperty("trouble") String lastFailure,
         Map<RowKey, SuspectRow> suspects) {
 
     /** The number of suspect rows at which the scan pauses until they are resolved. */
@@ -67,8 +67,9 @@ public record SubrangeProgress(
 
     /** Returns how many more suspect rows the scan may add. */
     int remainingSuspectCapacity() {
-        int changingRows =
-                (int) suspects.values().stream().filter(SuspectRow::isConstantlyChanging).count();
+        int changingRows = (int) suspects.values().stream()
+                .filter(SuspectRow::isConstantlyChanging)
+                .count();
         return Math.min(MAX_SUSPECTS - suspects.size() + changingRows, MAX_CHANGING_ROWS - suspects.size());
     }
 
@@ -85,7 +86,8 @@ public record SubrangeProgress(
      * writing to them.
      */
     public boolean isAtRest() {
-        boolean allSuspectsClassified = suspects.values().stream().allMatch(suspect -> suspect.isDifferent() || suspect.isConstantlyChanging());
+        boolean allSuspectsClassified =
+                suspects.values().stream().allMatch(suspect -> suspect.isDifferent() || suspect.isConstantlyChanging());
         return isUnreadable() || (allSuspectsClassified && (ended || isFull()));
     }
 

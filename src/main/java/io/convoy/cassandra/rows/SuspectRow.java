@@ -26,7 +26,13 @@ import java.util.Optional;
  * @param lastConfirmedAt the time at which the mismatch was last counted
  * @param confirmations the number of counted reads that showed the same mismatch
  */
-record SuspectRow(long token,@JsonProperty("claim")  String mismatch, long newest, Instant since,@JsonProperty("counted")  Instant lastConfirmedAt,@JsonProperty("looks")  int confirmations) {
+record SuspectRow(
+        long token,
+        @JsonProperty("claim") String mismatch,
+        long newest,
+        Instant since,
+        @JsonProperty("counted") Instant lastConfirmedAt,
+        @JsonProperty("looks") int confirmations) {
 
     /**
      * The time within which a write reaches every live replica. Cassandra itself times a write out after two seconds.
@@ -37,12 +43,14 @@ record SuspectRow(long token,@JsonProperty("claim")  String mismatch, long newes
     private static final Duration CONSTANT_CHANGE_THRESHOLD = Duration.ofMinutes(1);
 
     static SuspectRow of(long token, RowDifference difference, Instant now) {
-        return new SuspectRow(token, difference.oldestMismatch().signature(), difference.newestWriteTime(), now, now, 1);
+        return new SuspectRow(
+                token, difference.oldestMismatch().signature(), difference.newestWriteTime(), now, now, 1);
     }
 
     /** Applies the result of a recheck. The result is empty if the row is no longer suspect. */
     Optional<SuspectRow> afterRecheck(Optional<RowDifference> currentDifference, Instant now) {
-        return currentDifference.filter(difference ->
+        return currentDifference
+                .filter(difference ->
                         difference.replicatedUpTo() < newest || difference.replicatedUpTo() == DataColumn.NEVER_WRITTEN)
                 .map(difference -> withDifference(difference, now));
     }

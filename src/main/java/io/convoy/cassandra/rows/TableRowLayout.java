@@ -41,10 +41,14 @@ record TableRowLayout(
 
     /** Reads the layout from the node's schema, or returns empty if the table has been dropped. */
     static Optional<TableRowLayout> read(CqlNode node, String keyspace, String table) {
-        String version = Objects.requireNonNull(
-                node.queryRows("SELECT release_version FROM system.local").get(0).getString("release_version"));
+        String version = Objects.requireNonNull(node.queryRows("SELECT release_version FROM system.local")
+                .get(0)
+                .getString("release_version"));
         List<SchemaColumn> columns = node
-                .queryRows("SELECT * FROM system_schema.columns WHERE keyspace_name = ? AND table_name = ?", keyspace, table)
+                .queryRows(
+                        "SELECT * FROM system_schema.columns WHERE keyspace_name = ? AND table_name = ?",
+                        keyspace,
+                        table)
                 .stream()
                 .sorted(Comparator.comparing(TableRowLayout::sortKey))
                 .map(TableRowLayout::parseColumn)
@@ -76,8 +80,9 @@ record TableRowLayout(
     private static List<SchemaColumn> listDeclaredColumns(List<SchemaColumn> columns) {
         return columns.stream()
                 .filter(column -> column.hasKind("partition_key") || column.hasKind("static"))
-                .map(column ->
-                        column.hasKind("static") ? new SchemaColumn(column.name(), "regular", column.type(), false) : column)
+                .map(column -> column.hasKind("static")
+                        ? new SchemaColumn(column.name(), "regular", column.type(), false)
+                        : column)
                 .toList();
     }
 
@@ -104,11 +109,13 @@ record TableRowLayout(
                 .toList();
         int position = 1 + partitionKey.size() + clustering.size();
         List<DataColumn> staticColumns = toDataColumns(columns, "static", position, version);
-        List<DataColumn> regularColumns = toDataColumns(columns, "regular", position + countSelectedColumns(staticColumns), version);
+        List<DataColumn> regularColumns =
+                toDataColumns(columns, "regular", position + countSelectedColumns(staticColumns), version);
         return new TableRowLayout(name, partitionKey, clustering, staticColumns, regularColumns);
     }
 
-    private static List<DataColumn> toDataColumns(List<SchemaColumn> columns, String kind, int start, CassandraVersion version) {
+    private static List<DataColumn> toDataColumns(
+            List<SchemaColumn> columns, String kind, int start, CassandraVersion version) {
         List<DataColumn> dataColumns = new ArrayList<>();
         for (SchemaColumn column : columns) {
             if (column.hasKind(kind) && column.hasValue()) {

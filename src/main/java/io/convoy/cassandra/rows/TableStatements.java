@@ -51,21 +51,24 @@ record TableStatements(TableRowLayout layout) {
 
     /** Returns the query for the partition keys that have a given token. There is usually only one. */
     String selectPartitionsOfToken() {
-        return "SELECT DISTINCT " + joinNames(layout.partitionKey()) + fromClause() + " WHERE " + tokenExpression() + " = ?";
+        return "SELECT DISTINCT " + joinNames(layout.partitionKey()) + fromClause() + " WHERE " + tokenExpression()
+                + " = ?";
     }
 
     private String selectAllColumns() {
         Stream<String> key = Stream.concat(
                 layout.partitionKey().stream(), layout.clustering().stream().map(ClusteringColumn::name));
-        Stream<String> data =
-                Stream.concat(layout.staticColumns().stream(), layout.regularColumns().stream()).map(TableStatements::columnSelectors);
+        Stream<String> data = Stream.concat(layout.staticColumns().stream(), layout.regularColumns().stream())
+                .map(TableStatements::columnSelectors);
         return "SELECT " + tokenExpression() + ", "
                 + Stream.concat(key.map(Cql::quoteIdentifier), data).collect(Collectors.joining(", ")) + fromClause();
     }
 
     private static String columnSelectors(DataColumn column) {
         String name = Cql.quoteIdentifier(column.name());
-        return column.hasWriteTime() ? name + ", " + column.writeTimeFunction() + "(" + name + "), ttl(" + name + ")" : name;
+        return column.hasWriteTime()
+                ? name + ", " + column.writeTimeFunction() + "(" + name + "), ttl(" + name + ")"
+                : name;
     }
 
     private String tokenExpression() {
@@ -79,7 +82,9 @@ record TableStatements(TableRowLayout layout) {
     }
 
     private static String equalityConditions(List<String> columns) {
-        return columns.stream().map(column -> Cql.quoteIdentifier(column) + " = ?").collect(Collectors.joining(" AND "));
+        return columns.stream()
+                .map(column -> Cql.quoteIdentifier(column) + " = ?")
+                .collect(Collectors.joining(" AND "));
     }
 
     private static String joinNames(List<String> columns) {

@@ -28,7 +28,9 @@ public record TokenSubrange(long after, long until) {
                 merged.add(next);
             }
         }
-        return merged.stream().flatMap(subrange -> subrange.splitToMaxWidth().stream()).toList();
+        return merged.stream()
+                .flatMap(subrange -> subrange.splitToMaxWidth().stream())
+                .toList();
     }
 
     private static List<TokenSubrange> toSortedSubranges(Collection<TokenRange> ranges) {

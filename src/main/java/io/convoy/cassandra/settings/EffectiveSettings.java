@@ -48,7 +48,8 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
             // it.
             if (!SettingKeys.isFormerName(name) && !name.equals(SERVER_TLS + "enabled")) {
                 keys.add(SettingKeys.canonicalName(name));
-                printedValue.ifPresent(text -> SettingValues.addFlattened(SettingKeys.canonicalName(name), text, values));
+                printedValue.ifPresent(
+                        text -> SettingValues.addFlattened(SettingKeys.canonicalName(name), text, values));
             }
         });
         SettingKeys.AUTH_CLASSES.forEach((key, defaultClass) -> {
@@ -155,8 +156,8 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
         return values.containsKey(key)
                 || unsetKeys.contains(key)
                 || unsetKeys.stream()
-                        .anyMatch(mapKey ->
-                                key.startsWith(mapKey + ".") && MAP_VALUED_KEY.matcher(mapKey).matches());
+                        .anyMatch(mapKey -> key.startsWith(mapKey + ".")
+                                && MAP_VALUED_KEY.matcher(mapKey).matches());
     }
 
     /**

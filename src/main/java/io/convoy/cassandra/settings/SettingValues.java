@@ -22,7 +22,8 @@ public final class SettingValues {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern QUANTITY = Pattern.compile("(-?\\d{1,20}(?:\\.\\d{1,20})?)(\\p{L}*)(/s)?");
-    private static final Pattern CASSANDRA_PACKAGE = Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
+    private static final Pattern CASSANDRA_PACKAGE =
+            Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
     private static final Pattern MEMTABLE = Pattern.compile("(?s)(?:([^+{]+)\\+)?([^{]*)(\\{.*})?");
     private static final Map<String, Long> NANOS_BY_UNIT = Map.of(
             "ns", 1L,
@@ -33,7 +34,8 @@ public final class SettingValues {
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L,
             "d", 86_400_000_000_000L);
-    private static final Map<String, Long> BYTES_BY_UNIT = Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
+    private static final Map<String, Long> BYTES_BY_UNIT =
+            Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
 
     private SettingValues() {}
 
@@ -54,7 +56,9 @@ public final class SettingValues {
     /** Parses a size such as {@code 16MiB} into bytes, and returns empty for any other value. */
     public static Optional<BigDecimal> parseBytes(String value) {
         Matcher quantity = QUANTITY.matcher(value);
-        return quantity.matches() && quantity.group(3) == null ? convertToBaseUnit(quantity, BYTES_BY_UNIT) : Optional.empty();
+        return quantity.matches() && quantity.group(3) == null
+                ? convertToBaseUnit(quantity, BYTES_BY_UNIT)
+                : Optional.empty();
     }
 
     /** Returns whether two values are of the same kind: boolean, number, duration, size, rate or list. */
@@ -100,7 +104,8 @@ public final class SettingValues {
         return convertToBaseUnit(quantity, Map.of("", 1L))
                 .map(BigDecimal::toPlainString)
                 .or(() -> convertToBaseUnit(quantity, NANOS_BY_UNIT).map(amount -> amount.toPlainString() + "ns"))
-                .or(() -> convertToBaseUnit(quantity, BYTES_BY_UNIT).map(amount -> amount.toPlainString() + "B" + perSecond))
+                .or(() -> convertToBaseUnit(quantity, BYTES_BY_UNIT)
+                        .map(amount -> amount.toPlainString() + "B" + perSecond))
                 .orElse(value);
     }
 

@@ -34,14 +34,17 @@ public final class TokenLayout {
     private final double largestShare;
 
     private TokenLayout(
-            Map<String, BigInteger> slotByNode, BigInteger slotsPerSegment, Map<String, String> rackByNode, int replicas) {
+            Map<String, BigInteger> slotByNode,
+            BigInteger slotsPerSegment,
+            Map<String, String> rackByNode,
+            int replicas) {
         this.slotByNode = slotByNode;
         this.slotsPerSegment = slotsPerSegment;
         NavigableMap<Long, String> nodeByToken = new TreeMap<>();
         slotByNode.forEach((node, slot) ->
                 nodeByToken.put(RING_SIZE.multiply(slot).divide(slotsPerSegment).longValue(), node));
-        this.largestShare =
-                Collections.max(TokenOwnership.computeShares(nodeByToken, rackByNode, replicas).values());
+        this.largestShare = Collections.max(
+                TokenOwnership.computeShares(nodeByToken, rackByNode, replicas).values());
     }
 
     /**
@@ -51,7 +54,8 @@ public final class TokenLayout {
      */
     public static TokenLayout of(Map<String, String> rackByNode, int replicas) {
         Map<String, List<String>> nodesByRack = new TreeMap<>();
-        new TreeMap<>(rackByNode).forEach((node, rack) -> nodesByRack.computeIfAbsent(rack, unused -> new ArrayList<>())
+        new TreeMap<>(rackByNode).forEach((node, rack) -> nodesByRack
+                .computeIfAbsent(rack, unused -> new ArrayList<>())
                 .add(node));
         BigInteger slotsPerRack = nodesByRack.values().stream()
                 .map(nodes -> BigInteger.valueOf(nodes.size()))
@@ -72,9 +76,11 @@ public final class TokenLayout {
         Map<String, BigInteger> slotsEvenOverall = new TreeMap<>();
         slotsEvenPerRack.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
-                .forEachOrdered(node -> slotsEvenOverall.put(node.getKey(), BigInteger.valueOf(slotsEvenOverall.size())));
+                .forEachOrdered(
+                        node -> slotsEvenOverall.put(node.getKey(), BigInteger.valueOf(slotsEvenOverall.size())));
         TokenLayout perRack = new TokenLayout(slotsEvenPerRack, slotsPerSegment, rackByNode, replicas);
-        TokenLayout perRing = new TokenLayout(slotsEvenOverall, BigInteger.valueOf(rackByNode.size()), rackByNode, replicas);
+        TokenLayout perRing =
+                new TokenLayout(slotsEvenOverall, BigInteger.valueOf(rackByNode.size()), rackByNode, replicas);
         return perRack.largestShare < perRing.largestShare - 1e-9 ? perRack : perRing;
     }
 
@@ -108,9 +114,11 @@ public final class TokenLayout {
         slotByNode.forEach((node, slot) -> tokens.put(
                 node,
                 IntStream.range(0, tokensPerNode)
-                        .mapToObj(segment ->
-                                slotsPerSegment.multiply(BigInteger.valueOf(segment)).add(slot))
-                        .map(slotIndex -> RING_SIZE.multiply(slotIndex).divide(totalSlots).longValue() + rotation)
+                        .mapToObj(segment -> slotsPerSegment
+                                .multiply(BigInteger.valueOf(segment))
+                                .add(slot))
+                        .map(slotIndex ->
+                                RING_SIZE.multiply(slotIndex).divide(totalSlots).longValue() + rotation)
                         .sorted()
                         .toList()));
         return tokens;

@@ -20,7 +20,8 @@ public final class TokenOwnership {
      * @param ring the node that holds each Murmur3 token of the datacenter
      * @param racks the rack of each of these nodes
      */
-    public static Map<String, Double> computeShares(NavigableMap<Long, String> ring, Map<String, String> racks, int replicas) {
+    public static Map<String, Double> computeShares(
+            NavigableMap<Long, String> ring, Map<String, String> racks, int replicas) {
         List<Long> tokens = List.copyOf(ring.keySet());
         List<String> owners = List.copyOf(ring.values());
         Map<String, Double> shares = new TreeMap<>();
@@ -37,7 +38,8 @@ public final class TokenOwnership {
             int allowedRackRepeats = replicaCount - rackCount;
             for (int next = i; replicaNodes.size() < replicaCount; next++) {
                 String node = owners.get(next % owners.size());
-                if (!replicaNodes.contains(node) && (usedRacks.add(racks.getOrDefault(node, "")) || allowedRackRepeats-- > 0)) {
+                if (!replicaNodes.contains(node)
+                        && (usedRacks.add(racks.getOrDefault(node, "")) || allowedRackRepeats-- > 0)) {
                     replicaNodes.add(node);
                     shares.merge(node, share, Double::sum);
                 }

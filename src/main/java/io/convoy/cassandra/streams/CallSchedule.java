@@ -63,7 +63,8 @@ public final class CallSchedule {
 
     private void recordStartedCall(RebuildCall call, RangeReadSet reads) {
         plan.keyspaces().stream()
-                .filter(keyspaceWork -> keyspaceWork.keyspaceToRebuild().keyspace().equals(call.keyspace()))
+                .filter(keyspaceWork ->
+                        keyspaceWork.keyspaceToRebuild().keyspace().equals(call.keyspace()))
                 .forEach(keyspaceWork -> remainingAfterStartedCalls.put(
                         new NodeKeyspace(call.target(), call.keyspace()),
                         remainingReads(call.target(), keyspaceWork).without(reads)));
@@ -77,24 +78,30 @@ public final class CallSchedule {
     public synchronized Optional<RebuildCall> nextCall(String target) {
         return plan.keyspaces().stream()
                 .filter(keyspaceWork -> !remainingReads(target, keyspaceWork).isEmpty())
-                .max(Comparator.<KeyspaceRebuildWork>comparingInt(keyspaceWork -> keyspaceWork.countCompletedReads(target) > 0 ? 1 : 0)
-                        .thenComparingLong(keyspaceWork -> keyspaceWork.keyspaceToRebuild().bytesPerNode()))
+                .max(Comparator.<KeyspaceRebuildWork>comparingInt(
+                                keyspaceWork -> keyspaceWork.countCompletedReads(target) > 0 ? 1 : 0)
+                        .thenComparingLong(
+                                keyspaceWork -> keyspaceWork.keyspaceToRebuild().bytesPerNode()))
                 .map(keyspaceWork -> buildCall(target, keyspaceWork));
     }
 
     private RangeReadSet remainingReads(String target, KeyspaceRebuildWork keyspaceWork) {
-        return remainingAfterStartedCalls.getOrDefault(new NodeKeyspace(target, keyspaceWork.keyspaceToRebuild().keyspace()), keyspaceWork.remainingReads(target));
+        return remainingAfterStartedCalls.getOrDefault(
+                new NodeKeyspace(target, keyspaceWork.keyspaceToRebuild().keyspace()),
+                keyspaceWork.remainingReads(target));
     }
 
     private RebuildCall buildCall(String target, KeyspaceRebuildWork keyspaceWork) {
         Map<String, List<Integer>> bySource = new TreeMap<>();
-        remainingReads(target, keyspaceWork).forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
-                .add(range));
+        remainingReads(target, keyspaceWork)
+                .forEach((range, source) -> bySource.computeIfAbsent(source, ignored -> new ArrayList<>())
+                        .add(range));
         double bytes = bySource.values().stream()
                 .flatMap(List::stream)
                 .mapToDouble(range -> keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range))
                 .sum();
-        CallBuilder builder = new CallBuilder(keyspaceWork.keyspaceToRebuild(), Math.min(1, bytesPerCall / Math.max(1, bytes)));
+        CallBuilder builder =
+                new CallBuilder(keyspaceWork.keyspaceToRebuild(), Math.min(1, bytesPerCall / Math.max(1, bytes)));
         bySource.keySet().stream()
                 .sorted(Comparator.comparingDouble((String source) -> -backlogPerReader(source)))
                 .forEach(source -> builder.addSource(source, bySource.getOrDefault(source, List.of())));
@@ -112,18 +119,25 @@ public final class CallSchedule {
 
     private void computeBytesToSend() {
         for (KeyspaceRebuildWork keyspaceWork : plan.keyspaces()) {
-            for (String target : keyspaceWork.keyspaceToRebuild().defaultAssignment().rebuildNodes().targets()) {
+            for (String target : keyspaceWork
+                    .keyspaceToRebuild()
+                    .defaultAssignment()
+                    .rebuildNodes()
+                    .targets()) {
                 RangeReadSet reads = remainingReads(target, keyspaceWork);
                 if (reads.isExactlyDefault()) {
-                    keyspaceWork.keyspaceToRebuild()
+                    keyspaceWork
+                            .keyspaceToRebuild()
                             .defaultAssignment()
                             .readsOf(target)
                             .sharesBySource()
-                            .forEach((source, share) ->
-                                    bytesToSendBySource.merge(source, share * keyspaceWork.keyspaceToRebuild().unreplicatedBytes(), Double::sum));
+                            .forEach((source, share) -> bytesToSendBySource.merge(
+                                    source,
+                                    share * keyspaceWork.keyspaceToRebuild().unreplicatedBytes(),
+                                    Double::sum));
                 } else {
-                    reads.forEach((range, source) ->
-                            bytesToSendBySource.merge(source, keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range), Double::sum));
+                    reads.forEach((range, source) -> bytesToSendBySource.merge(
+                            source, keyspaceWork.keyspaceToRebuild().estimateRangeBytes(range), Double::sum));
                 }
             }
         }
@@ -163,7 +177,8 @@ public final class CallSchedule {
             for (int range : candidates) {
                 boolean fits = keyspace.estimateRangeBytes(range) <= remainingBytes || addedRanges.isEmpty();
                 if (isHeldByNoChosenSource(range)
-                        && ((fits && hasCapacityFor(range)) || (addedRanges.isEmpty() && rangesBySource.size() < MIN_SOURCES_PER_CALL))) {
+                        && ((fits && hasCapacityFor(range))
+                                || (addedRanges.isEmpty() && rangesBySource.size() < MIN_SOURCES_PER_CALL))) {
                     addedRanges.add(range);
                     remainingBytes -= keyspace.estimateRangeBytes(range);
                     bytes += keyspace.estimateRangeBytes(range);
@@ -171,7 +186,8 @@ public final class CallSchedule {
                 }
             }
             if (!addedRanges.isEmpty()) {
-                addedRanges.forEach(range -> replicasOfChosenRanges.addAll(keyspace.rangeAt(range).replicas()));
+                addedRanges.forEach(range ->
+                        replicasOfChosenRanges.addAll(keyspace.rangeAt(range).replicas()));
                 rangesBySource.put(source, addedRanges);
             }
         }
@@ -186,7 +202,8 @@ public final class CallSchedule {
 
         RangeReadSet toReadSet(String target) {
             RangeReadSet reads = new RangeReadSet(keyspace.defaultAssignment().readsOf(target));
-            rangesBySource.forEach((source, rangeIndexes) -> rangeIndexes.forEach(range -> reads.addRead(range, source)));
+            rangesBySource.forEach(
+                    (source, rangeIndexes) -> rangeIndexes.forEach(range -> reads.addRead(range, source)));
             return reads;
         }
 
@@ -194,7 +211,9 @@ public final class CallSchedule {
             Map<String, List<TokenRange>> bySource = new TreeMap<>();
             rangesBySource.forEach((source, rangeIndexes) -> bySource.put(
                     source,
-                    rangeIndexes.stream().map(range -> keyspace.rangeAt(range).range()).toList()));
+                    rangeIndexes.stream()
+                            .map(range -> keyspace.rangeAt(range).range())
+                            .toList()));
             return new RebuildCall(target, keyspace.keyspace(), bySource);
         }
     }

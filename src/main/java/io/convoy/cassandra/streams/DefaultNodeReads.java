@@ -68,7 +68,9 @@ final class DefaultNodeReads {
 
     /** Returns the index of this read, or -1 if it is not one of the default reads. */
     int findRead(int range, String source) {
-        for (int readIndex = Math.max(0, firstReadOf(range)); readIndex < ranges.size() && ranges.get(readIndex) == range; readIndex++) {
+        for (int readIndex = Math.max(0, firstReadOf(range));
+                readIndex < ranges.size() && ranges.get(readIndex) == range;
+                readIndex++) {
             if (sources.get(readIndex).equals(source)) {
                 return readIndex;
             }
@@ -78,7 +80,9 @@ final class DefaultNodeReads {
 
     /** Removes all reads of this range from the given set. */
     void clearRange(int range, BitSet reads) {
-        for (int readIndex = Math.max(0, firstReadOf(range)); readIndex < ranges.size() && ranges.get(readIndex) == range; readIndex++) {
+        for (int readIndex = Math.max(0, firstReadOf(range));
+                readIndex < ranges.size() && ranges.get(readIndex) == range;
+                readIndex++) {
             reads.clear(readIndex);
         }
     }

@@ -56,8 +56,12 @@ public final class DefaultSourceAssignment {
         OwnedRange ownedRange = ring.ranges().get(range);
         indexByRange.put(ownedRange.range(), range);
         QuorumCover cover = ring.createQuorumCover(ownedRange, rebuildNodes);
-        Optional<BitSet> chosenReads = selectionCache.selectReads(cover, rebuildNodes.racks(), rebuildNodes.sources(), new BitSet());
-        fingerprintInput.append(ownedRange.range()).append(ownedRange.replicas()).append(chosenReads);
+        Optional<BitSet> chosenReads =
+                selectionCache.selectReads(cover, rebuildNodes.racks(), rebuildNodes.sources(), new BitSet());
+        fingerprintInput
+                .append(ownedRange.range())
+                .append(ownedRange.replicas())
+                .append(chosenReads);
         if (chosenReads.isEmpty()) {
             unreadableRanges.set(range);
             return;

@@ -29,10 +29,13 @@ final class KeyspaceRebuildWork {
         this.keyspaceToRebuild = keyspaceToRebuild;
         this.liveSources = liveSources;
         this.completedByTarget = ledger.readsByTarget(keyspaceToRebuild.keyspace());
-        Set<String> downSources = new HashSet<>(keyspaceToRebuild.defaultAssignment().rebuildNodes().sources());
+        Set<String> downSources = new HashSet<>(
+                keyspaceToRebuild.defaultAssignment().rebuildNodes().sources());
         downSources.removeAll(liveSources);
-        BitSet rangesToReassign = (BitSet) keyspaceToRebuild.defaultAssignment().unreadableRanges().clone();
-        for (String target : keyspaceToRebuild.defaultAssignment().rebuildNodes().targets()) {
+        BitSet rangesToReassign = (BitSet)
+                keyspaceToRebuild.defaultAssignment().unreadableRanges().clone();
+        for (String target :
+                keyspaceToRebuild.defaultAssignment().rebuildNodes().targets()) {
             RangeReadSet remaining = remainingDefaultReads(target);
             remainingByTarget.put(target, remaining);
             completedReads(target).ifPresent(completed -> rangesToReassign.or(completed.substituteRanges()));
@@ -53,7 +56,11 @@ final class KeyspaceRebuildWork {
 
     private void reassignRange(int range) {
         OwnedRange ownedRange = keyspaceToRebuild.defaultAssignment().ranges().get(range);
-        QuorumCover cover = keyspaceToRebuild.defaultAssignment().ring().createQuorumCover(ownedRange, keyspaceToRebuild.defaultAssignment().rebuildNodes());
+        QuorumCover cover = keyspaceToRebuild
+                .defaultAssignment()
+                .ring()
+                .createQuorumCover(
+                        ownedRange, keyspaceToRebuild.defaultAssignment().rebuildNodes());
         int sourceCount = cover.sources().size();
         BitSet completed = new BitSet();
         for (int read = 0; read < sourceCount * cover.targets().size(); read++) {
@@ -67,7 +74,8 @@ final class KeyspaceRebuildWork {
         cover.targets().forEach(target -> remainingReads(target).clearRange(range));
         Optional<BitSet> chosenReads = keyspaceToRebuild.defaultAssignment().selectReads(cover, liveSources, completed);
         if (chosenReads.isEmpty()) {
-            uncoveredRanges.add(new RebuildPlan.UncoveredRange(keyspaceToRebuild.keyspace(), ownedRange.range(), listDownSources(cover)));
+            uncoveredRanges.add(new RebuildPlan.UncoveredRange(
+                    keyspaceToRebuild.keyspace(), ownedRange.range(), listDownSources(cover)));
             return;
         }
         BitSet missingReads = (BitSet) chosenReads.get().clone();

@@ -19,7 +19,9 @@ public record KeyspaceToRebuild(String keyspace, DefaultSourceAssignment default
     /** Estimates the size of a single copy of the keyspace's data. */
     double unreplicatedBytes() {
         int sourceCount = defaultAssignment.rebuildNodes().sources().size();
-        return (double) bytesPerNode * sourceCount / Math.max(1, Math.min(defaultAssignment.ring().sourceFactor(), sourceCount));
+        return (double) bytesPerNode
+                * sourceCount
+                / Math.max(1, Math.min(defaultAssignment.ring().sourceFactor(), sourceCount));
     }
 
     /** Estimates the size of a range on each of its replicas, or returns 0 if the ring has no such range. */

@@ -83,8 +83,9 @@ final class QuorumCover {
         if (isEstimated()) {
             return estimateMaxDeficit(reads);
         }
-        int[] sourceBitsByTarget =
-                targets.stream().mapToInt(target -> toSourceBits(sourcesOf(reads, target))).toArray();
+        int[] sourceBitsByTarget = targets.stream()
+                .mapToInt(target -> toSourceBits(sourcesOf(reads, target)))
+                .toArray();
         int deficit = 0;
         for (int writeQuorum : writeQuorums) {
             int missingTargets = requiredTargets();

@@ -34,7 +34,9 @@ final class RangeReadSet {
         if (readIndex >= 0) {
             defaultReadBits.set(readIndex);
         } else {
-            substituteRangesBySource.computeIfAbsent(source, ignored -> new BitSet()).set(range);
+            substituteRangesBySource
+                    .computeIfAbsent(source, ignored -> new BitSet())
+                    .set(range);
         }
     }
 
@@ -98,13 +100,17 @@ final class RangeReadSet {
 
     int count() {
         return defaultReadBits.cardinality()
-                + substituteRangesBySource.values().stream().mapToInt(BitSet::cardinality).sum();
+                + substituteRangesBySource.values().stream()
+                        .mapToInt(BitSet::cardinality)
+                        .sum();
     }
 
     /** Passes the range index and the source of each read to the action. */
     void forEach(BiConsumer<Integer, String> action) {
-        defaultReadBits.stream().forEach(readIndex -> action.accept(defaults.rangeOf(readIndex), defaults.sourceOf(readIndex)));
-        substituteRangesBySource.forEach((source, ranges) -> ranges.stream().forEach(range -> action.accept(range, source)));
+        defaultReadBits.stream()
+                .forEach(readIndex -> action.accept(defaults.rangeOf(readIndex), defaults.sourceOf(readIndex)));
+        substituteRangesBySource.forEach(
+                (source, ranges) -> ranges.stream().forEach(range -> action.accept(range, source)));
     }
 
     /**

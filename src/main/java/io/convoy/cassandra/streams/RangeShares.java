@@ -15,8 +15,9 @@ final class RangeShares {
 
     /** Returns the fraction for each range, in the given order. The fractions add up to 1. */
     static double[] computeShares(List<OwnedRange> ranges) {
-        double[] widths =
-                ranges.stream().mapToDouble(ownedRange -> measureWidth(ownedRange.range())).toArray();
+        double[] widths = ranges.stream()
+                .mapToDouble(ownedRange -> measureWidth(ownedRange.range()))
+                .toArray();
         double measuredWidth = Arrays.stream(widths).filter(width -> width > 0).sum();
         long measuredRanges = Arrays.stream(widths).filter(width -> width > 0).count();
         // The range that wraps around the ring is assumed to have the average width.

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.streams;
 
-import io.convoy.cassandra.model.TokenRange;
 import io.convoy.base.Plurals;
+import io.convoy.cassandra.model.TokenRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -49,7 +49,8 @@ public record RebuildCall(String target, String keyspace, Map<String, List<Token
 
     @Override
     public String toString() {
-        String sourceText = sources().size() > MAX_SOURCES_LISTED ? sources().size() + " nodes" : String.join(", ", sources());
+        String sourceText =
+                sources().size() > MAX_SOURCES_LISTED ? sources().size() + " nodes" : String.join(", ", sources());
         int rangeCount = bySource.values().stream().mapToInt(List::size).sum();
         return Plurals.format(rangeCount, "range") + " of " + keyspace + " from " + sourceText;
     }

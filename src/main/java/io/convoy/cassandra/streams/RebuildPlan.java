@@ -39,7 +39,8 @@ public final class RebuildPlan {
      *
      * @param liveSources the source nodes that are up
      */
-    public static RebuildPlan of(List<KeyspaceToRebuild> keyspacesToRebuild, StreamedRanges ledger, Set<String> liveSources) {
+    public static RebuildPlan of(
+            List<KeyspaceToRebuild> keyspacesToRebuild, StreamedRanges ledger, Set<String> liveSources) {
         return new RebuildPlan(keyspacesToRebuild.stream()
                 .map(keyspaceToRebuild -> new KeyspaceRebuildWork(keyspaceToRebuild, ledger, liveSources))
                 .toList());
@@ -86,7 +87,8 @@ public final class RebuildPlan {
         long reads = 0;
         double bytes = 0;
         for (KeyspaceRebuildWork keyspace : keyspaces) {
-            int count = keyspace.remainingReads(target).count() + (remainingOnly ? 0 : keyspace.countCompletedReads(target));
+            int count = keyspace.remainingReads(target).count()
+                    + (remainingOnly ? 0 : keyspace.countCompletedReads(target));
             reads += count;
             bytes += count * estimateBytesPerRead(keyspace.keyspaceToRebuild(), target);
         }
@@ -95,6 +97,12 @@ public final class RebuildPlan {
 
     private static double estimateBytesPerRead(KeyspaceToRebuild keyspaceToRebuild, String target) {
         return OVERHEAD_BYTES_PER_READ
-                + (double) keyspaceToRebuild.bytesPerNode() / Math.max(1, keyspaceToRebuild.defaultAssignment().readsOf(target).count());
+                + (double) keyspaceToRebuild.bytesPerNode()
+                        / Math.max(
+                                1,
+                                keyspaceToRebuild
+                                        .defaultAssignment()
+                                        .readsOf(target)
+                                        .count());
     }
 }

@@ -19,13 +19,15 @@ final class SourceSelectionCache {
 
     private final Map<ReplicaPattern, Optional<BitSet>> selectionsByPattern = new ConcurrentHashMap<>();
 
-    private record ReplicaPattern(int sourceCount, int targetCount, BitSet sameRackPairs, BitSet liveSources, BitSet completedReads) {}
+    private record ReplicaPattern(
+            int sourceCount, int targetCount, BitSet sameRackPairs, BitSet liveSources, BitSet completedReads) {}
 
     /**
      * Returns the reads to make for a range, including {@code completedReads}. The result is empty if too many sources
      * are down.
      */
-    Optional<BitSet> selectReads(QuorumCover cover, Map<String, String> racks, Set<String> liveSources, BitSet completedReads) {
+    Optional<BitSet> selectReads(
+            QuorumCover cover, Map<String, String> racks, Set<String> liveSources, BitSet completedReads) {
         List<String> sources = cover.sources();
         BitSet sameRackPairs = new BitSet();
         BitSet liveSourceBits = new BitSet();
@@ -37,7 +39,8 @@ final class SourceSelectionCache {
                         target * sources.size() + source, rack != null && rack.equals(racks.get(sources.get(source))));
             }
         }
-        ReplicaPattern pattern = new ReplicaPattern(sources.size(), cover.targets().size(), sameRackPairs, liveSourceBits, (BitSet) completedReads.clone());
+        ReplicaPattern pattern = new ReplicaPattern(
+                sources.size(), cover.targets().size(), sameRackPairs, liveSourceBits, (BitSet) completedReads.clone());
         return selectionsByPattern.computeIfAbsent(pattern, ignored -> new SourceSelector(cover, racks, liveSources)
                 .selectSources(toSourcesByTarget(cover, completedReads))
                 .map(reads -> toBits(cover, reads)));
@@ -46,8 +49,8 @@ final class SourceSelectionCache {
     private static Map<String, Set<String>> toSourcesByTarget(QuorumCover cover, BitSet reads) {
         Map<String, Set<String>> sourcesByTarget = new HashMap<>();
         int sourceCount = cover.sources().size();
-        reads.stream().forEach(read -> sourcesByTarget.computeIfAbsent(
-                        cover.targets().get(read / sourceCount), ignored -> new HashSet<>())
+        reads.stream().forEach(read -> sourcesByTarget
+                .computeIfAbsent(cover.targets().get(read / sourceCount), ignored -> new HashSet<>())
                 .add(cover.sources().get(read % sourceCount)));
         return sourcesByTarget;
     }

@@ -80,7 +80,8 @@ final class SourceSelector {
             for (String target : cover.targets()) {
                 cover.sources().stream()
                         .filter(source -> !sourceByTarget.containsKey(target))
-                        .filter(source -> !sameRack || (isSameRack(target, source) && !useCountBySource.containsKey(source)))
+                        .filter(source ->
+                                !sameRack || (isSameRack(target, source) && !useCountBySource.containsKey(source)))
                         .min(Comparator.comparingInt(source -> useCountBySource.getOrDefault(source, 0)))
                         .ifPresent(source -> {
                             sourceByTarget.put(target, source);
@@ -156,7 +157,8 @@ final class SourceSelector {
     }
 
     private void addIfLive(RangeRead read, Map<String, Set<String>> reads, List<RangeRead> addedReads) {
-        if (liveSources.contains(read.source()) && sourcesOf(reads, read.target()).add(read.source())) {
+        if (liveSources.contains(read.source())
+                && sourcesOf(reads, read.target()).add(read.source())) {
             addedReads.add(read);
         }
     }

@@ -24,7 +24,8 @@ public final class StreamedRanges {
     private final IdentityHashMap<RebuildCall, RangeReadSet> readsByCall = new IdentityHashMap<>();
 
     public StreamedRanges(List<KeyspaceToRebuild> keyspacesToRebuild) {
-        keyspacesToRebuild.forEach(keyspaceToRebuild -> assignmentByKeyspace.put(keyspaceToRebuild.keyspace(), keyspaceToRebuild.defaultAssignment()));
+        keyspacesToRebuild.forEach(keyspaceToRebuild ->
+                assignmentByKeyspace.put(keyspaceToRebuild.keyspace(), keyspaceToRebuild.defaultAssignment()));
     }
 
     /**
@@ -32,7 +33,8 @@ public final class StreamedRanges {
      *
      * @param hostIds the host ids of the current new nodes, by address
      */
-    public static StreamedRanges restore(List<KeyspaceToRebuild> keyspacesToRebuild, StoredStreamedRanges stored, Map<String, String> hostIds) {
+    public static StreamedRanges restore(
+            List<KeyspaceToRebuild> keyspacesToRebuild, StoredStreamedRanges stored, Map<String, String> hostIds) {
         StreamedRanges ledger = new StreamedRanges(keyspacesToRebuild);
         stored.nodes().forEach((target, node) -> {
             if (node.hostId().equals(hostIds.get(target))) {
@@ -44,10 +46,14 @@ public final class StreamedRanges {
 
     private void restoreNode(String target, StoredStreamedRanges.StoredNodeRanges node, StoredStreamedRanges stored) {
         List<String> keyspaceNames = List.copyOf(new TreeMap<>(stored.keyspaces()).keySet());
-        RangeSetCodec.decode(node.complete()).stream().mapToObj(keyspaceNames::get).forEach(keyspace -> findMatchingAssignment(keyspace, stored)
-                .ifPresent(assignment -> readsByTarget(keyspace).put(target, RangeReadSet.ofAllDefaults(assignment.readsOf(target)))));
+        RangeSetCodec.decode(node.complete()).stream()
+                .mapToObj(keyspaceNames::get)
+                .forEach(keyspace -> findMatchingAssignment(keyspace, stored)
+                        .ifPresent(assignment -> readsByTarget(keyspace)
+                                .put(target, RangeReadSet.ofAllDefaults(assignment.readsOf(target)))));
         node.reads().forEach((keyspace, reads) -> findMatchingAssignment(keyspace, stored)
-                .ifPresent(assignment -> readsByTarget(keyspace).put(target, RangeReadSet.decode(assignment.readsOf(target), reads))));
+                .ifPresent(assignment ->
+                        readsByTarget(keyspace).put(target, RangeReadSet.decode(assignment.readsOf(target), reads))));
     }
 
     /**
@@ -56,7 +62,8 @@ public final class StreamedRanges {
      */
     private Optional<DefaultSourceAssignment> findMatchingAssignment(String keyspace, StoredStreamedRanges stored) {
         return Optional.ofNullable(assignmentByKeyspace.get(keyspace))
-                .filter(assignment -> assignment.fingerprint().equals(stored.keyspaces().get(keyspace)));
+                .filter(assignment ->
+                        assignment.fingerprint().equals(stored.keyspaces().get(keyspace)));
     }
 
     public StoredStreamedRanges toStored(Map<String, String> hostIds) {
@@ -94,7 +101,8 @@ public final class StreamedRanges {
      * @param ringFingerprint the fingerprint of the keyspace's ranges at that time
      * @param ranges the streamed ranges, encoded by {@link RangeSetCodec}
      */
-    public void recordLegacyRanges(String target, String keyspace, String source, String ringFingerprint, String ranges) {
+    public void recordLegacyRanges(
+            String target, String keyspace, String source, String ringFingerprint, String ranges) {
         Optional.ofNullable(assignmentByKeyspace.get(keyspace))
                 .filter(assignment -> assignment.ring().fingerprint().equals(ringFingerprint))
                 .ifPresent(ignored -> RangeSetCodec.decode(ranges).stream()

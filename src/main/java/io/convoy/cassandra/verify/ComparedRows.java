@@ -1,6 +1,7 @@
 package io.convoy.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * Counts the rows of a keyspace that proved equal in subranges whose Merkle trees differed.
  *

@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
  * @param scope the scope of the comparison; empty before the first poll
  */
 record ComparisonMemory(
-        Map<String, KeyspaceRepairProgress> trees,@JsonProperty("open") 
-        Map<TablePart, SubrangeProgress> openParts,@JsonProperty("equal") 
-        Map<String, ComparedRows> equalRows,@JsonProperty("absent") 
-        Map<String, Instant> downSince,@JsonProperty("seen") 
-        Instant lastPolledAt,
+        Map<String, KeyspaceRepairProgress> trees,
+        @JsonProperty("open") Map<TablePart, SubrangeProgress> openParts,
+        @JsonProperty("equal") Map<String, ComparedRows> equalRows,
+        @JsonProperty("absent") Map<String, Instant> downSince,
+        @JsonProperty("seen") Instant lastPolledAt,
         Optional<ComparisonScope> scope) {
 
     /** Cassandra's default hint window. Writes that a node misses during a longer outage are never delivered to it. */
@@ -83,7 +83,8 @@ record ComparisonMemory(
      * last poll.
      */
     Map<String, Instant> updateDownSince(Set<String> downNodes) {
-        return downNodes.stream().collect(Collectors.toMap(node -> node, node -> downSince.getOrDefault(node, lastPolledAt)));
+        return downNodes.stream()
+                .collect(Collectors.toMap(node -> node, node -> downSince.getOrDefault(node, lastPolledAt)));
     }
 
     /** Returns whether so many rows differ that the comparison should stop searching and report them. */
@@ -96,7 +97,9 @@ record ComparisonMemory(
 
     /** Returns how many parts still have rows to read or to recheck. */
     long countUnfinishedParts() {
-        return openParts.values().stream().filter(progress -> !progress.isAtRest()).count();
+        return openParts.values().stream()
+                .filter(progress -> !progress.isAtRest())
+                .count();
     }
 
     /** Resets the read failures, so that a retry of the step reads the unreadable parts again. */

@@ -39,11 +39,14 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
      * @param acceptanceReason the operator's reason for accepting that constantly changing rows are not compared
      * @param answerCommand the command with which an operator gives that acceptance
      */
-    Outcome decideOutcome(boolean treesComplete, boolean busy, Optional<String> acceptanceReason, String answerCommand) {
+    Outcome decideOutcome(
+            boolean treesComplete, boolean busy, Optional<String> acceptanceReason, String answerCommand) {
         boolean differenceLimitReached = memory.hasReachedDifferenceLimit();
         boolean allPartsSettled = memory.openParts().values().stream()
                 .allMatch(progress -> progress.isAtRest() || (differenceLimitReached && progress.isUntouched()));
-        if (!allPartsSettled || isWaitingForDownNodes() || (!treesComplete && !differenceLimitReached && failures.isEmpty())) {
+        if (!allPartsSettled
+                || isWaitingForDownNodes()
+                || (!treesComplete && !differenceLimitReached && failures.isEmpty())) {
             return createWaitingOutcome(busy ? BUSY_POLL_INTERVAL : POLL_INTERVAL);
         }
         List<String> problems = describeProblems();
@@ -54,7 +57,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         if (!changingRows.isEmpty() && acceptanceReason.isEmpty()) {
             return new Outcome.Blocked(
                     "These rows change too often to tell whether they are equal: "
-                            + String.join("; ", changingRows) + ". Convoy keeps comparing them. Pause their writers for a"
+                            + String.join("; ", changingRows)
+                            + ". Convoy keeps comparing them. Pause their writers for a"
                             + " moment, or accept that they are not compared: " + answerCommand,
                     SLOW_POLL_INTERVAL);
         }
@@ -65,8 +69,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                     SLOW_POLL_INTERVAL);
         }
         List<String> evidence = collectEvidence();
-        changingRows.forEach(rows -> evidence.add(
-                "Not compared, because they change all the time: " + rows + ". Accepted: " + acceptanceReason.orElse("")));
+        changingRows.forEach(rows -> evidence.add("Not compared, because they change all the time: " + rows
+                + ". Accepted: " + acceptanceReason.orElse("")));
         return new Outcome.Done(evidence);
     }
 
@@ -75,7 +79,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
      * have failed.
      */
     List<StepObjection> listUncomparableTables() {
-        if (!failures.isEmpty() || !describeRowsByTable(SubrangeProgress::differingKeys).isEmpty()) {
+        if (!failures.isEmpty()
+                || !describeRowsByTable(SubrangeProgress::differingKeys).isEmpty()) {
             return List.of();
         }
         Map<String, String> reasons = new TreeMap<>();
@@ -93,7 +98,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
 
     /** Returns whether parts are unreadable while nodes are down. Such parts are read again when the nodes are back. */
     private boolean isWaitingForDownNodes() {
-        return !memory.downSince().isEmpty() && memory.openParts().values().stream().anyMatch(SubrangeProgress::isUnreadable);
+        return !memory.downSince().isEmpty()
+                && memory.openParts().values().stream().anyMatch(SubrangeProgress::isUnreadable);
     }
 
     private List<String> describeProblems() {
@@ -101,7 +107,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
         if (!differingRows.isEmpty()) {
             problems.add("A quorum of " + step.datacenter() + " reads different data than a quorum of " + step.source()
-                    + ", and has for 20 s or longer: " + String.join("; ", differingRows) + ". Repair them, " + suggestRepairs());
+                    + ", and has for 20 s or longer: " + String.join("; ", differingRows) + ". Repair them, "
+                    + suggestRepairs());
         }
         memory.openParts().forEach((part, progress) -> {
             if (progress.isUnreadable()) {
@@ -116,7 +123,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
     /** Suggests a repair command for each differing partition if there are few, and a full repair otherwise. */
     private String suggestRepairs() {
         List<String> repairCommands = memory.openParts().entrySet().stream()
-                .flatMap(part -> part.getValue().differentTokens().map(token -> formatRepairCommand(part.getKey(), token)))
+                .flatMap(part ->
+                        part.getValue().differentTokens().map(token -> formatRepairCommand(part.getKey(), token)))
                 .toList();
         return repairCommands.size() > MAX_LISTED_ROWS
                 ? "nodetool repair --full KEYSPACE TABLE on every node of " + step.datacenter()
@@ -134,7 +142,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .collect(Collectors.groupingBy(
                         part -> part.getKey().qualifiedTable(),
                         TreeMap::new,
-                        Collectors.flatMapping(part -> rowSelector.apply(part.getValue()).stream(), Collectors.toList())));
+                        Collectors.flatMapping(
+                                part -> rowSelector.apply(part.getValue()).stream(), Collectors.toList())));
         return byTable.entrySet().stream()
                 .filter(table -> !table.getValue().isEmpty())
                 .map(table -> describeRows(table.getKey(), table.getValue()))
@@ -150,7 +159,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
 
     private List<String> collectEvidence() {
         return keyspaces.stream()
-                .map(keyspace -> describeKeyspaceEvidence(keyspace, memory.equalRows().getOrDefault(keyspace, ComparedRows.NONE)))
+                .map(keyspace -> describeKeyspaceEvidence(
+                        keyspace, memory.equalRows().getOrDefault(keyspace, ComparedRows.NONE)))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
@@ -170,19 +180,24 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                             ? ""
                             : ". Its counters were read again: " + rows.rows() + " rows are equal");
         }
-        String scopeClause = selection.nodes()
+        String scopeClause = selection
+                .nodes()
                 .map(nodes -> " where " + String.join(", ", new TreeSet<>(nodes))
                         + " have a replica; no hint for another node was counted as lost since " + previousStartText)
                 .orElse("");
         return describeEquality(keyspace, scopeClause, rows)
-                + selection.describeCertainty(comparedParts).map(certainty -> ". " + certainty).orElse("");
+                + selection
+                        .describeCertainty(comparedParts)
+                        .map(certainty -> ". " + certainty)
+                        .orElse("");
     }
 
     private static String describeEquality(String keyspace, String scopeClause, ComparedRows rows) {
         String treesSentence = "All replicas of " + keyspace + " have equal Merkle trees" + scopeClause;
         return rows.subranges() == 0
                 ? treesSentence
-                : treesSentence + " but in " + formatRangeCount(rows.subranges()) + ". There, " + rows.rows() + " rows of " + keyspace
+                : treesSentence + " but in " + formatRangeCount(rows.subranges()) + ". There, " + rows.rows()
+                        + " rows of " + keyspace
                         + " are equal as a quorum of each datacenter reads them, with write times and TTLs (writes"
                         + " were under way, single replicas differ, or they are counters)";
     }
@@ -206,9 +221,13 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .sum();
         double rowsFraction = closedParts + memory.openParts().size() == 0
                 ? 1
-                : (closedParts + openPartsFraction) / (closedParts + memory.openParts().size());
+                : (closedParts + openPartsFraction)
+                        / (closedParts + memory.openParts().size());
         return new Outcome.Waiting(
-                Progress.of(describeProgress(treesFraction), treesFraction < 1 ? treesFraction / 2 : (1 + rowsFraction) / 2, List.of()),
+                Progress.of(
+                        describeProgress(treesFraction),
+                        treesFraction < 1 ? treesFraction / 2 : (1 + rowsFraction) / 2,
+                        List.of()),
                 memory.downSince().isEmpty() ? pollDelay : SLOW_POLL_INTERVAL);
     }
 

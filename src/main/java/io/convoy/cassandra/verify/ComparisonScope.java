@@ -15,17 +15,27 @@ import java.util.Set;
  * @param fullyComparedKeyspaces the keyspaces that are compared in full in any case, because their hints may have been
  *     dropped unnoticed
  */
-record ComparisonScope(@JsonProperty("begun") HintLossSnapshot startSnapshot,@JsonProperty("since")  Optional<Instant> previousStartedAt,@JsonProperty("lacking")  Set<String> nodesWithPossibleLoss,@JsonProperty("whole")  Set<String> fullyComparedKeyspaces) {
+record ComparisonScope(
+        @JsonProperty("begun") HintLossSnapshot startSnapshot,
+        @JsonProperty("since") Optional<Instant> previousStartedAt,
+        @JsonProperty("lacking") Set<String> nodesWithPossibleLoss,
+        @JsonProperty("whole") Set<String> fullyComparedKeyspaces) {
 
     ComparisonScope {
         nodesWithPossibleLoss = Set.copyOf(nodesWithPossibleLoss);
         fullyComparedKeyspaces = Set.copyOf(fullyComparedKeyspaces);
     }
 
-    static ComparisonScope of(HintLossSnapshot currentSnapshot, Optional<HintLossSnapshot> previousSnapshot, Set<String> fullyComparedKeyspaces) {
+    static ComparisonScope of(
+            HintLossSnapshot currentSnapshot,
+            Optional<HintLossSnapshot> previousSnapshot,
+            Set<String> fullyComparedKeyspaces) {
         Optional<Set<String>> possibleLoss = previousSnapshot.flatMap(currentSnapshot::findNodesMissingWritesSince);
         return new ComparisonScope(
-                possibleLoss.flatMap(nodes -> previousSnapshot).map(currentSnapshot::withUndeliveredCappedAt).orElse(currentSnapshot),
+                possibleLoss
+                        .flatMap(nodes -> previousSnapshot)
+                        .map(currentSnapshot::withUndeliveredCappedAt)
+                        .orElse(currentSnapshot),
                 possibleLoss.flatMap(nodes -> previousSnapshot.map(HintLossSnapshot::at)),
                 possibleLoss.orElse(Set.of()),
                 fullyComparedKeyspaces);
@@ -36,6 +46,8 @@ record ComparisonScope(@JsonProperty("begun") HintLossSnapshot startSnapshot,@Js
      * compared.
      */
     Optional<Set<String>> findNodesToCompare(String keyspace) {
-        return previousStartedAt.filter(startedAt -> !fullyComparedKeyspaces.contains(keyspace)).map(startedAt -> nodesWithPossibleLoss);
+        return previousStartedAt
+                .filter(startedAt -> !fullyComparedKeyspaces.contains(keyspace))
+                .map(startedAt -> nodesWithPossibleLoss);
     }
 }

@@ -8,8 +8,8 @@ import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.rows.RowComparison;
-import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.rows.SubrangeProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +57,11 @@ final class DatacenterComparison {
     private volatile boolean differenceLimitReached;
 
     DatacenterComparison(
-            VerifyDatacenter step, RepairClusterSnapshot snapshot, ComparisonMemory memory, Instant now, Executor executor) {
+            VerifyDatacenter step,
+            RepairClusterSnapshot snapshot,
+            ComparisonMemory memory,
+            Instant now,
+            Executor executor) {
         this.step = step;
         this.snapshot = snapshot;
         this.coordinatorSelector = new ReadCoordinatorSelector(snapshot);
@@ -147,13 +151,13 @@ final class DatacenterComparison {
      * neither hints nor counts a missed counter update, so the hint-loss counters say nothing about them.
      */
     void openCounterTableParts() {
-        List<TokenSubrange> wholeRing =
-                TokenSubrange.of(List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
+        List<TokenSubrange> wholeRing = TokenSubrange.of(
+                List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
         for (Keyspace keyspace : existingKeyspaces()) {
             if (partSelectionOf(keyspace).nodes().isPresent()) {
                 SchemaReader.readCounterTables(snapshot.node(), keyspace.name())
-                        .forEach(table -> wholeRing.forEach(subrange ->
-                                openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
+                        .forEach(table -> wholeRing.forEach(subrange -> openParts.put(
+                                new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
             }
         }
     }
@@ -165,8 +169,8 @@ final class DatacenterComparison {
                 .distinct()
                 .filter(isWaived)
                 .toList()
-                .forEach(table ->
-                        openParts.keySet().removeIf(part -> part.qualifiedTable().equals(table)));
+                .forEach(table -> openParts.keySet().removeIf(part -> part.qualifiedTable()
+                        .equals(table)));
     }
 
     void compareTrees(AdaptiveConcurrencyLimit concurrencyLimit) {
@@ -176,10 +180,18 @@ final class DatacenterComparison {
                 .limit(MAX_CONCURRENT_KEYSPACES)
                 .collect(Collectors.toMap(Keyspace::name, this::createLedger));
         int nodeCount = snapshot.addressesIn(datacenters()).size();
-        int maxCommands = concurrencyLimit.isLatencyHigh() ? 1 : concurrencyLimit.concurrency() * Math.max(1, nodeCount / NODES_PER_COMMAND);
+        int maxCommands = concurrencyLimit.isLatencyHigh()
+                ? 1
+                : concurrencyLimit.concurrency() * Math.max(1, nodeCount / NODES_PER_COMMAND);
         ComparisonMemory state = toMemory();
-        boolean canStartCommands = state.countUnfinishedParts() < MAX_UNFINISHED_PARTS && !state.hasReachedDifferenceLimit();
-        new RepairCommandRunner(snapshot.clusterConnections(), executor, RepairCommand.Kind.PREVIEW, Set.copyOf(datacenters()), List.of())
+        boolean canStartCommands =
+                state.countUnfinishedParts() < MAX_UNFINISHED_PARTS && !state.hasReachedDifferenceLimit();
+        new RepairCommandRunner(
+                        snapshot.clusterConnections(),
+                        executor,
+                        RepairCommand.Kind.PREVIEW,
+                        Set.copyOf(datacenters()),
+                        List.of())
                 .advance(List.copyOf(ledgers.values()), snapshot.liveNodes(), canStartCommands ? maxCommands : 0)
                 .forEach(this::openDifferingParts);
         ledgers.forEach((keyspace, ledger) -> {
@@ -193,15 +205,17 @@ final class DatacenterComparison {
 
     /** Schedules a row comparison wherever a completed preview found differing trees or gave no result. */
     private void openDifferingParts(RepairCommandRunner.CompletedCommand completed) {
-        Keyspace keyspace = snapshot.findKeyspace(completed.command().keyspace()).orElseThrow();
+        Keyspace keyspace =
+                snapshot.findKeyspace(completed.command().keyspace()).orElseThrow();
         Map<String, List<TokenRange>> rangesByTable = PreviewReport.parse(completed.statusText())
                 .selectRangesToRead(
                         RepairClusterSnapshot.tableNames(keyspace).toList(),
-                        counterTablesByKeyspace.computeIfAbsent(keyspace.name(), name -> SchemaReader.readCounterTables(snapshot.node(), name)));
-        rangesByTable.forEach(
-                (table, ranges) -> TokenSubrange.of(ranges.isEmpty() ? completed.command().ranges() : ranges)
-                        .forEach(subrange ->
-                                openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
+                        counterTablesByKeyspace.computeIfAbsent(
+                                keyspace.name(), name -> SchemaReader.readCounterTables(snapshot.node(), name)));
+        rangesByTable.forEach((table, ranges) -> TokenSubrange.of(
+                        ranges.isEmpty() ? completed.command().ranges() : ranges)
+                .forEach(subrange ->
+                        openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
     }
 
     /** Compares the rows of the open parts until the deadline. Several workers each take one part at a time. */
@@ -216,13 +230,15 @@ final class DatacenterComparison {
         List<String> workers = IntStream.range(0, Math.min(concurrencyLimit.concurrency(), parts.size()))
                 .mapToObj(String::valueOf)
                 .toList();
-        NodeResponses.queryAll(workers, worker -> compareQueuedParts(parts, comparisonsByTable, deadlineNanos), executor);
+        NodeResponses.queryAll(
+                workers, worker -> compareQueuedParts(parts, comparisonsByTable, deadlineNanos), executor);
         List.copyOf(openParts.entrySet()).stream()
                 .filter(part -> part.getValue().isEqual())
                 .forEach(part -> closeEqualPart(part.getKey(), part.getValue().rows()));
     }
 
-    private int compareQueuedParts(Queue<TablePart> parts, Map<String, Optional<RowComparison>> comparisonsByTable, long deadlineNanos) {
+    private int compareQueuedParts(
+            Queue<TablePart> parts, Map<String, Optional<RowComparison>> comparisonsByTable, long deadlineNanos) {
         int comparedCount = 0;
         TablePart part = parts.poll();
         while (part != null && System.nanoTime() - deadlineNanos < 0) {
@@ -233,7 +249,8 @@ final class DatacenterComparison {
         return comparedCount;
     }
 
-    private void comparePart(TablePart part, Map<String, Optional<RowComparison>> comparisonsByTable, long deadlineNanos) {
+    private void comparePart(
+            TablePart part, Map<String, Optional<RowComparison>> comparisonsByTable, long deadlineNanos) {
         Optional<Keyspace> keyspace = snapshot.findKeyspace(part.keyspace());
         Optional<RowComparison> comparison = keyspace.flatMap(existingKeyspace -> comparisonsByTable.computeIfAbsent(
                 part.qualifiedTable(), ignored -> RowComparison.of(snapshot.node(), part.keyspace(), part.table())));
@@ -249,9 +266,12 @@ final class DatacenterComparison {
             return;
         }
         try {
-            CqlNode source = coordinatorSelector.selectCoordinator(step.source(), keyspace.orElseThrow(), part, progress.failures());
-            CqlNode target = coordinatorSelector.selectCoordinator(step.datacenter(), keyspace.orElseThrow(), part, progress.failures());
-            openParts.put(part, comparison.get().advance(progress, part.subrange(), source, target, now, deadlineNanos));
+            CqlNode source = coordinatorSelector.selectCoordinator(
+                    step.source(), keyspace.orElseThrow(), part, progress.failures());
+            CqlNode target = coordinatorSelector.selectCoordinator(
+                    step.datacenter(), keyspace.orElseThrow(), part, progress.failures());
+            openParts.put(
+                    part, comparison.get().advance(progress, part.subrange(), source, target, now, deadlineNanos));
         } catch (UnreachableException e) {
             openParts.put(part, progress.withFailure(String.valueOf(e.getMessage())));
         }
@@ -259,6 +279,7 @@ final class DatacenterComparison {
 
     private void closeEqualPart(TablePart part, long rows) {
         openParts.remove(part);
-        equalRows.merge(part.keyspace(), ComparedRows.NONE.plusSubrange(rows), (total, added) -> total.plusSubrange(rows));
+        equalRows.merge(
+                part.keyspace(), ComparedRows.NONE.plusSubrange(rows), (total, added) -> total.plusSubrange(rows));
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeResponses;
@@ -10,7 +11,6 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -45,7 +45,9 @@ public final class FinishTransactionsHandler
      * @param keyspacesWithTransactions the keyspaces that need a repair
      * @param byKeyspace the progress of each keyspace's repair
      */
-    record PaxosRepairMemory(@JsonProperty("used") List<String> keyspacesWithTransactions, Map<String, KeyspaceRepairProgress> byKeyspace) {
+    record PaxosRepairMemory(
+            @JsonProperty("used") List<String> keyspacesWithTransactions,
+            Map<String, KeyspaceRepairProgress> byKeyspace) {
         PaxosRepairMemory {
             keyspacesWithTransactions = List.copyOf(keyspacesWithTransactions);
             byKeyspace = Map.copyOf(byKeyspace);
@@ -68,14 +70,20 @@ public final class FinishTransactionsHandler
 
     @Override
     public Outcome advance(FinishTransactions step, StepContext context, StepMemory<PaxosRepairMemory> memory) {
-        RepairClusterSnapshot snapshot = RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
-        PaxosRepairMemory stored = memory.get().orElseGet(() -> new PaxosRepairMemory(findKeyspacesWithTransactions(step, snapshot), Map.of()));
+        RepairClusterSnapshot snapshot =
+                RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+        PaxosRepairMemory stored = memory.get()
+                .orElseGet(() -> new PaxosRepairMemory(findKeyspacesWithTransactions(step, snapshot), Map.of()));
         Map<String, RepairLedger> ledgers = new TreeMap<>();
         for (String name : stored.keyspacesWithTransactions()) {
             snapshot.findKeyspace(name)
                     .ifPresent(keyspace -> ledgers.put(
                             name,
-                            createLedger(step, snapshot, keyspace, stored.byKeyspace().get(name))));
+                            createLedger(
+                                    step,
+                                    snapshot,
+                                    keyspace,
+                                    stored.byKeyspace().get(name))));
         }
         new RepairCommandRunner(
                         snapshot.clusterConnections(),
@@ -92,12 +100,16 @@ public final class FinishTransactionsHandler
     }
 
     private static RepairLedger createLedger(
-            FinishTransactions step, RepairClusterSnapshot snapshot, Keyspace keyspace, @Nullable KeyspaceRepairProgress stored) {
+            FinishTransactions step,
+            RepairClusterSnapshot snapshot,
+            Keyspace keyspace,
+            @Nullable KeyspaceRepairProgress stored) {
         List<String> datacenters = step.datacenters().stream()
                 .filter(datacenter -> !keyspace.replication().isPerDatacenter()
                         || keyspace.replication().replicasIn(datacenter) > 0)
                 .toList();
-        return snapshot.createLedger(keyspace, datacenters, snapshot.addressesIn(datacenters), Optional.ofNullable(stored));
+        return snapshot.createLedger(
+                keyspace, datacenters, snapshot.addressesIn(datacenters), Optional.ofNullable(stored));
     }
 
     /** Returns the step's keyspaces in which a live node has coordinated a transaction since it started. */
@@ -105,12 +117,14 @@ public final class FinishTransactionsHandler
         ClusterConnections clusterConnections = snapshot.clusterConnections();
         return step.keyspaces().stream()
                 .filter(name -> snapshot.findKeyspace(name).isPresent())
-                .filter(name ->
-                        NodeResponses.queryAll(snapshot.liveNodes(), node -> clusterConnections.storageService(node).countTransactions(name), connections.executor())
-                                .results()
-                                .values()
-                                .stream()
-                                .anyMatch(count -> count > 0))
+                .filter(name -> NodeResponses.queryAll(
+                                snapshot.liveNodes(),
+                                node -> clusterConnections.storageService(node).countTransactions(name),
+                                connections.executor())
+                        .results()
+                        .values()
+                        .stream()
+                        .anyMatch(count -> count > 0))
                 .toList();
     }
 
@@ -122,7 +136,8 @@ public final class FinishTransactionsHandler
                 return Outcome.retry("Transactions of " + ledger.getKey() + " could not be finished: " + failure.get());
             }
         }
-        long completedCount = ledgers.values().stream().filter(RepairLedger::isComplete).count();
+        long completedCount =
+                ledgers.values().stream().filter(RepairLedger::isComplete).count();
         if (completedCount == ledgers.size()) {
             return ledgers.isEmpty()
                     ? Outcome.done("No node has coordinated a lightweight transaction since it was started")
@@ -131,7 +146,8 @@ public final class FinishTransactionsHandler
         }
         return new Outcome.Waiting(
                 Progress.of(
-                        "Lightweight transactions of " + completedCount + " of " + ledgers.size() + " keyspaces are finished",
+                        "Lightweight transactions of " + completedCount + " of " + ledgers.size()
+                                + " keyspaces are finished",
                         (double) completedCount / ledgers.size(),
                         List.of()),
                 POLL_INTERVAL);

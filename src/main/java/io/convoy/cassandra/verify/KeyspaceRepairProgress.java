@@ -15,13 +15,13 @@ import java.util.Optional;
  * @param running the commands in progress, by index
  * @param attempts the failed attempts of each command, by index
  */
-record KeyspaceRepairProgress(@JsonProperty("ring") 
-        String placementFingerprint,
-        RepairSize size,@JsonProperty("commands") 
-        int commandCount,@JsonProperty("ended") 
-        String completed,
-        Map<Integer, RunningRepair> running,@JsonProperty("tries") 
-        Map<Integer, RepairAttempts> attempts) {
+record KeyspaceRepairProgress(
+        @JsonProperty("ring") String placementFingerprint,
+        RepairSize size,
+        @JsonProperty("commands") int commandCount,
+        @JsonProperty("ended") String completed,
+        Map<Integer, RunningRepair> running,
+        @JsonProperty("tries") Map<Integer, RepairAttempts> attempts) {
 
     KeyspaceRepairProgress {
         running = Map.copyOf(running);
@@ -29,7 +29,8 @@ record KeyspaceRepairProgress(@JsonProperty("ring")
     }
 
     static boolean isComplete(Optional<KeyspaceRepairProgress> progress, String placementFingerprint) {
-        return progress.filter(repair -> repair.placementFingerprint.equals(placementFingerprint) && repair.countCompleted() == repair.commandCount)
+        return progress.filter(repair -> repair.placementFingerprint.equals(placementFingerprint)
+                        && repair.countCompleted() == repair.commandCount)
                 .isPresent();
     }
 

@@ -46,7 +46,8 @@ record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
         List<RepairCommand> parts = allCommands.stream()
                 .filter(part -> nodes.isEmpty() || !Collections.disjoint(part.nodes(), nodes.get()))
                 .toList();
-        return percent.map(samplePercent -> drawSample(parts, samplePercent, fingerprint)).orElse(parts);
+        return percent.map(samplePercent -> drawSample(parts, samplePercent, fingerprint))
+                .orElse(parts);
     }
 
     private static List<RepairCommand> drawSample(List<RepairCommand> parts, int percent, String fingerprint) {

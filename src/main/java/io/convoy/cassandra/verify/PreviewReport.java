@@ -43,7 +43,8 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRang
             }
         }
         return new PreviewReport(
-                statusText.contains("Previewed data was in sync") || statusText.equals(NOTHING_TO_DO), differingRangesByTable);
+                statusText.contains("Previewed data was in sync") || statusText.equals(NOTHING_TO_DO),
+                differingRangesByTable);
     }
 
     /**
@@ -55,7 +56,8 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRang
      */
     Map<String, List<TokenRange>> selectRangesToRead(List<String> tables, List<String> counterTables) {
         Map<String, List<TokenRange>> rangesByTable = new TreeMap<>(inSync ? Map.of() : differingRangesByTable);
-        (inSync || !differingRangesByTable.isEmpty() ? counterTables : tables).forEach(table -> rangesByTable.put(table, List.of()));
+        (inSync || !differingRangesByTable.isEmpty() ? counterTables : tables)
+                .forEach(table -> rangesByTable.put(table, List.of()));
         return rangesByTable;
     }
 

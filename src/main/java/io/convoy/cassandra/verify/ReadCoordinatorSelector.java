@@ -35,8 +35,8 @@ final class ReadCoordinatorSelector {
         String anyLiveNode = liveNodes.stream()
                 .findFirst()
                 .orElseThrow(() -> new UnreachableException("No node of " + datacenter + " is up"));
-        NavigableMap<Long, List<String>> replicasByEndToken =
-                replicasByKeyspace.computeIfAbsent(keyspace.name(), ignored -> snapshot.readReplicasByEndToken(keyspace, anyLiveNode));
+        NavigableMap<Long, List<String>> replicasByEndToken = replicasByKeyspace.computeIfAbsent(
+                keyspace.name(), ignored -> snapshot.readReplicasByEndToken(keyspace, anyLiveNode));
         List<String> replicas = Optional.ofNullable(
                         replicasByEndToken.ceilingEntry(part.subrange().until()))
                 .or(() -> Optional.ofNullable(replicasByEndToken.firstEntry()))

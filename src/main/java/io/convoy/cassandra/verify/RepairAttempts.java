@@ -15,7 +15,10 @@ import java.util.TreeSet;
  * @param tableFingerprints the distinct digests of the tables' names and ids
  * @param lastFailure the reason for the latest failure
  */
-record RepairAttempts(int failures,@JsonProperty("tables")  SortedSet<String> tableFingerprints,@JsonProperty("why")  String lastFailure) {
+record RepairAttempts(
+        int failures,
+        @JsonProperty("tables") SortedSet<String> tableFingerprints,
+        @JsonProperty("why") String lastFailure) {
 
     private static final int MAX_FAILURES = 6;
 

@@ -40,9 +40,10 @@ record RepairClusterSnapshot(
     static RepairClusterSnapshot read(ClusterConnections clusterConnections, RepairCommandCache commandCache) {
         CqlNode node = clusterConnections.connectToAnyNode();
         Ring ring = Ring.of(clusterConnections, node);
-        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections).liveNodes();
-        Map<String, Keyspace> keyspaces =
-                SchemaReader.readKeyspaces(node).stream().collect(Collectors.toMap(Keyspace::name, Function.identity()));
+        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
+                .liveNodes();
+        Map<String, Keyspace> keyspaces = SchemaReader.readKeyspaces(node).stream()
+                .collect(Collectors.toMap(Keyspace::name, Function.identity()));
         return new RepairClusterSnapshot(clusterConnections, node, ring, liveNodes, keyspaces, commandCache);
     }
 
@@ -100,7 +101,10 @@ record RepairClusterSnapshot(
      * @param coordinators the nodes that may coordinate the commands, from one or all of the datacenters
      */
     RepairLedger createLedger(
-            Keyspace keyspace, List<String> datacenters, Set<String> coordinators, Optional<KeyspaceRepairProgress> previousRepair) {
+            Keyspace keyspace,
+            List<String> datacenters,
+            Set<String> coordinators,
+            Optional<KeyspaceRepairProgress> previousRepair) {
         return createLedger(keyspace, datacenters, coordinators, previousRepair, PartSelection.ALL);
     }
 
@@ -118,22 +122,34 @@ record RepairClusterSnapshot(
         TokenRangeCache.CachedRanges cachedRanges = readRanges(keyspace, queriedNode);
         Set<String> unknownReplicas = findUnknownReplicas(cachedRanges.ranges(), ring.addresses());
         if (!unknownReplicas.isEmpty()) {
-            throw new UnreachableException("Nodes do not agree yet who is in the ring: " + queriedNode + " still counts "
-                    + String.join(", ", unknownReplicas));
+            throw new UnreachableException("Nodes do not agree yet who is in the ring: " + queriedNode
+                    + " still counts " + String.join(", ", unknownReplicas));
         }
         String fingerprint = partSelection.qualifyFingerprint(placementFingerprint(keyspace));
-        RepairSize size = previousRepair.filter(repair -> repair.placementFingerprint().equals(fingerprint))
+        RepairSize size = previousRepair
+                .filter(repair -> repair.placementFingerprint().equals(fingerprint))
                 .map(KeyspaceRepairProgress::size)
                 .orElseGet(() -> estimateRepairSize(keyspace, cachedRanges, queriedNode));
         List<RepairCommand> commands = commandCache.getOrCreate(
                 new RepairCommandCache.Key(keyspace.name(), fingerprint, coordinators, size),
                 () -> partSelection.selectCommands(
-                        RepairCommandPlanner.planCommands(keyspace.name(), restrictReplicas(cachedRanges, addressesIn(datacenters)), coordinators, size), fingerprint));
+                        RepairCommandPlanner.planCommands(
+                                keyspace.name(),
+                                restrictReplicas(cachedRanges, addressesIn(datacenters)),
+                                coordinators,
+                                size),
+                        fingerprint));
         return new RepairLedger(fingerprint, size, commands, previousRepair);
     }
 
     private TokenRangeCache.CachedRanges readRanges(Keyspace keyspace, String queriedNode) {
-        return clusterConnections.rangeCache().getOrLoad(keyspace.name(), keyspace.replication(), describeRingWithAddresses(ring), clusterConnections.storageService(queriedNode));
+        return clusterConnections
+                .rangeCache()
+                .getOrLoad(
+                        keyspace.name(),
+                        keyspace.replication(),
+                        describeRingWithAddresses(ring),
+                        clusterConnections.storageService(queriedNode));
     }
 
     /**
@@ -148,12 +164,14 @@ record RepairClusterSnapshot(
         return unknownReplicas;
     }
 
-    private static RepairSize estimateRepairSize(Keyspace keyspace, TokenRangeCache.CachedRanges cachedRanges, String queriedNode) {
+    private static RepairSize estimateRepairSize(
+            Keyspace keyspace, TokenRangeCache.CachedRanges cachedRanges, String queriedNode) {
         List<TokenRange> localRanges = cachedRanges.ranges().stream()
                 .filter(range -> range.replicas().contains(queriedNode))
                 .map(OwnedRange::range)
                 .toList();
-        return RepairSize.estimate(cachedRanges.bytes(), localRanges, keyspace.tables().size());
+        return RepairSize.estimate(
+                cachedRanges.bytes(), localRanges, keyspace.tables().size());
     }
 
     /** Returns the ranges with only those replicas that are among the given nodes. */
@@ -170,7 +188,8 @@ record RepairClusterSnapshot(
         NavigableMap<Long, List<String>> replicasByEndToken = new TreeMap<>();
         readRanges(keyspace, queriedNode)
                 .ranges()
-                .forEach(range -> replicasByEndToken.put(Long.valueOf(range.range().right()), range.replicas()));
+                .forEach(range ->
+                        replicasByEndToken.put(Long.valueOf(range.range().right()), range.replicas()));
         return replicasByEndToken;
     }
 

@@ -15,7 +15,12 @@ import java.util.TreeSet;
  * @param treeCount the number of Merkle trees that are built
  */
 record RepairCommand(
-        String coordinator, String keyspace, List<TokenRange> ranges, Set<String> nodes, long bytesPerNode, int treeCount) {
+        String coordinator,
+        String keyspace,
+        List<TokenRange> ranges,
+        Set<String> nodes,
+        long bytesPerNode,
+        int treeCount) {
 
     /** The kinds of repair that a command can run. */
     enum Kind {
@@ -52,7 +57,8 @@ record RepairCommand(
         options.put("dataCenters", String.join(",", new TreeSet<>(datacenters)));
         options.put(
                 "ranges",
-                String.join(",", ranges.stream().map(TokenRange::toRepairArgument).toList()));
+                String.join(
+                        ",", ranges.stream().map(TokenRange::toRepairArgument).toList()));
         if (kind == Kind.TRANSACTIONS) {
             options.put("paxosOnly", "true");
         }

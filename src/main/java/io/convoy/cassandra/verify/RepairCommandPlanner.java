@@ -36,7 +36,8 @@ final class RepairCommandPlanner {
      *
      * @param ownedRanges the ranges, each with only the replicas that take part
      */
-    static List<RepairCommand> planCommands(String keyspace, List<OwnedRange> ownedRanges, Set<String> coordinators, RepairSize size) {
+    static List<RepairCommand> planCommands(
+            String keyspace, List<OwnedRange> ownedRanges, Set<String> coordinators, RepairSize size) {
         Map<String, Integer> rangeCounts = new TreeMap<>();
         ownedRanges.forEach(range -> adjustRangeCounts(range, coordinators, rangeCounts, 1));
         List<OwnedRange> unassignedRanges = ownedRanges;
@@ -49,14 +50,17 @@ final class RepairCommandPlanner {
             RepairCommandPlanner planner = new RepairCommandPlanner(keyspace, size);
             planner.addRanges(coordinator, rangesByIsReplica.getOrDefault(true, List.of()));
             commandsByCoordinator.add(planner.commands);
-            rangesByIsReplica.getOrDefault(true, List.of()).forEach(range -> adjustRangeCounts(range, coordinators, rangeCounts, -1));
+            rangesByIsReplica
+                    .getOrDefault(true, List.of())
+                    .forEach(range -> adjustRangeCounts(range, coordinators, rangeCounts, -1));
             unassignedRanges = rangesByIsReplica.getOrDefault(false, List.of());
         }
         return interleave(commandsByCoordinator);
     }
 
     /** Adjusts the number of unassigned ranges of each coordinator that is a replica of this range. */
-    private static void adjustRangeCounts(OwnedRange range, Set<String> coordinators, Map<String, Integer> rangeCounts, int delta) {
+    private static void adjustRangeCounts(
+            OwnedRange range, Set<String> coordinators, Map<String, Integer> rangeCounts, int delta) {
         range.replicas().stream()
                 .filter(coordinators::contains)
                 .forEach(replica -> rangeCounts.merge(replica, delta, Integer::sum));
@@ -65,7 +69,8 @@ final class RepairCommandPlanner {
 
     /** Interleaves the coordinators' commands, so that consecutive commands mostly need different nodes. */
     private static List<RepairCommand> interleave(List<List<RepairCommand>> commandsByCoordinator) {
-        int maxCommands = commandsByCoordinator.stream().mapToInt(List::size).max().orElse(0);
+        int maxCommands =
+                commandsByCoordinator.stream().mapToInt(List::size).max().orElse(0);
         return IntStream.range(0, maxCommands)
                 .boxed()
                 .flatMap(index -> commandsByCoordinator.stream()
@@ -79,7 +84,9 @@ final class RepairCommandPlanner {
         coordinatorRanges.forEach(range -> rangesByReplicas
                 .computeIfAbsent(String.join(",", range.replicas()), ignored -> new ArrayList<>())
                 .add(range));
-        rangesByReplicas.values().forEach(rangesOfReplicaSet -> rangesOfReplicaSet.forEach(range -> addRange(coordinator, range)));
+        rangesByReplicas
+                .values()
+                .forEach(rangesOfReplicaSet -> rangesOfReplicaSet.forEach(range -> addRange(coordinator, range)));
         finishCommand(coordinator);
     }
 
@@ -88,7 +95,9 @@ final class RepairCommandPlanner {
             boolean isNewReplicaSet = !pendingReplicaSets.contains(range.replicas());
             if (!pendingRanges.isEmpty()
                     && (pendingBytes + size.estimateBytesIn(piece) > RepairSize.MAX_BYTES_PER_COMMAND
-                            || (isNewReplicaSet && countTrees() + countTrees(range.replicas()) > RepairSize.MAX_TREES_PER_COMMAND))) {
+                            || (isNewReplicaSet
+                                    && countTrees() + countTrees(range.replicas())
+                                            > RepairSize.MAX_TREES_PER_COMMAND))) {
                 finishCommand(coordinator);
             }
             pendingRanges.add(piece);

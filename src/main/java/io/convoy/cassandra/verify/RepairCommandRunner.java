@@ -1,8 +1,8 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeRefusedException;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.ring.SchemaReader;
 import java.util.ArrayList;
@@ -104,7 +104,9 @@ final class RepairCommandRunner {
         tablesFingerprints.clear();
         List<LedgerCommand> nextCommands = selectNextCommands(ledgers, liveNodes, maxRunning);
         nextCommands.forEach(entry -> entry.ledger()
-                .setAttempts(entry.index(), entry.ledger().attemptsOf(entry.index()).withTablesFingerprint(readTablesFingerprint(entry))));
+                .setAttempts(
+                        entry.index(),
+                        entry.ledger().attemptsOf(entry.index()).withTablesFingerprint(readTablesFingerprint(entry))));
         applyStatuses(nextCommands, queryInParallel(nextCommands, this::startCommand), completed);
         return completed;
     }
@@ -138,7 +140,8 @@ final class RepairCommandRunner {
      * Queries the coordinators and returns the statuses by position in {@code entries}. A node that does not answer is
      * queried again in the next poll.
      */
-    private Map<Integer, CommandStatus> queryInParallel(List<LedgerCommand> entries, java.util.function.Function<LedgerCommand, CommandStatus> query) {
+    private Map<Integer, CommandStatus> queryInParallel(
+            List<LedgerCommand> entries, java.util.function.Function<LedgerCommand, CommandStatus> query) {
         Map<String, LedgerCommand> entriesByKey = new LinkedHashMap<>();
         entries.forEach(entry -> entriesByKey.put(String.valueOf(entriesByKey.size()), entry));
         Map<Integer, CommandStatus> statuses = new HashMap<>();
@@ -154,8 +157,8 @@ final class RepairCommandRunner {
 
     private CommandStatus pollStatus(LedgerCommand entry) {
         StorageService node = clusterConnections.storageService(entry.command().coordinator());
-        RunningRepair repair = Optional.ofNullable(entry.ledger().running().get(entry.index()))
-                .orElseThrow();
+        RunningRepair repair =
+                Optional.ofNullable(entry.ledger().running().get(entry.index())).orElseThrow();
         if (node.readStartMillis() != repair.nodeStarted()) {
             return CommandStatus.LOST;
         }
@@ -175,7 +178,8 @@ final class RepairCommandRunner {
         StorageService node = clusterConnections.storageService(command.coordinator());
         long nodeStartedAt = node.readStartMillis();
         try {
-            int repairNumber = node.startRepair(command.keyspace(), command.toRepairOptions(kind, datacenters, tableFilter));
+            int repairNumber =
+                    node.startRepair(command.keyspace(), command.toRepairOptions(kind, datacenters, tableFilter));
             return repairNumber == 0
                     ? CommandStatus.ofCompleted(PreviewReport.NOTHING_TO_DO)
                     : CommandStatus.ofRunning(new RunningRepair(repairNumber, nodeStartedAt));
@@ -184,7 +188,8 @@ final class RepairCommandRunner {
         }
     }
 
-    private void applyStatuses(List<LedgerCommand> entries, Map<Integer, CommandStatus> statuses, List<CompletedCommand> completed) {
+    private void applyStatuses(
+            List<LedgerCommand> entries, Map<Integer, CommandStatus> statuses, List<CompletedCommand> completed) {
         statuses.forEach((index, commandStatus) -> {
             LedgerCommand entry = entries.get(index);
             entry.ledger().markNotRunning(entry.index());
@@ -200,8 +205,10 @@ final class RepairCommandRunner {
     }
 
     private void recordFailure(LedgerCommand entry, String reason, List<CompletedCommand> completed) {
-        RepairAttempts attempts =
-                entry.ledger().attemptsOf(entry.index()).withTablesFingerprint(readTablesFingerprint(entry)).withFailure(reason);
+        RepairAttempts attempts = entry.ledger()
+                .attemptsOf(entry.index())
+                .withTablesFingerprint(readTablesFingerprint(entry))
+                .withFailure(reason);
         entry.ledger().setAttempts(entry.index(), attempts);
         failedInThisPoll.add(entry);
         if (attempts.hasReachedLimit() && attempts.haveTablesChanged() && kind == RepairCommand.Kind.PREVIEW) {
@@ -214,6 +221,8 @@ final class RepairCommandRunner {
      * starting new ones.
      */
     private String readTablesFingerprint(LedgerCommand entry) {
-        return tablesFingerprints.computeIfAbsent(entry.command().keyspace(), keyspace -> SchemaReader.readTablesFingerprint(clusterConnections.connectToAnyNode(), keyspace));
+        return tablesFingerprints.computeIfAbsent(
+                entry.command().keyspace(),
+                keyspace -> SchemaReader.readTablesFingerprint(clusterConnections.connectToAnyNode(), keyspace));
     }
 }

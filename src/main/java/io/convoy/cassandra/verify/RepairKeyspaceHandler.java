@@ -1,5 +1,6 @@
 package io.convoy.cassandra.verify;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.marks.NodeHintCounts;
 import io.convoy.cassandra.marks.RepairBaseline;
@@ -9,7 +10,6 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.plan.model.Replication;
 import jakarta.inject.Singleton;
@@ -48,8 +48,10 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
     }
 
     /** Advances the repair of the given tables only; an empty list means all tables. */
-    Outcome advance(RepairKeyspace step, List<String> tables, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
-        RepairClusterSnapshot snapshot = RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+    Outcome advance(
+            RepairKeyspace step, List<String> tables, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
+        RepairClusterSnapshot snapshot =
+                RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
         Optional<Keyspace> keyspace = snapshot.findKeyspace(step.keyspace());
         if (keyspace.isEmpty()) {
             return Outcome.giveUp("There is no keyspace " + step.keyspace() + " any more: plan again");
@@ -58,16 +60,26 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                 .filter(datacenter -> !keyspace.get().replication().isPerDatacenter()
                         || keyspace.get().replication().replicasIn(datacenter) > 0)
                 .toList();
-        RepairLedger ledger = snapshot.createLedger(keyspace.get(), datacenters, snapshot.addressesIn(datacenters), memory.get());
+        RepairLedger ledger =
+                snapshot.createLedger(keyspace.get(), datacenters, snapshot.addressesIn(datacenters), memory.get());
         boolean recordsBaseline =
                 tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
         if (recordsBaseline && memory.get().isEmpty()) {
             RepairBaseline.recordStart(
                     context.notes(),
                     step.keyspace(),
-                    NodeHintCounts.takeSnapshot(snapshot.clusterConnections(), snapshot.ring().addresses(), context.now(), connections.executor()));
+                    NodeHintCounts.takeSnapshot(
+                            snapshot.clusterConnections(),
+                            snapshot.ring().addresses(),
+                            context.now(),
+                            connections.executor()));
         }
-        new RepairCommandRunner(snapshot.clusterConnections(), connections.executor(), RepairCommand.Kind.REPAIR, Set.copyOf(datacenters), tables)
+        new RepairCommandRunner(
+                        snapshot.clusterConnections(),
+                        connections.executor(),
+                        RepairCommand.Kind.REPAIR,
+                        Set.copyOf(datacenters),
+                        tables)
                 .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE);
         memory.set(ledger.toMemory());
         if (recordsBaseline && ledger.isComplete()) {
@@ -77,12 +89,16 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
     }
 
     private static Outcome decideOutcome(
-            RepairKeyspace step, RepairLedger ledger, Set<String> liveNodes, StepMemory<KeyspaceRepairProgress> memory) {
+            RepairKeyspace step,
+            RepairLedger ledger,
+            Set<String> liveNodes,
+            StepMemory<KeyspaceRepairProgress> memory) {
         int commandCount = ledger.commands().size();
         if (ledger.isComplete()) {
-            return Outcome.done("Full repair of " + Plurals.format(ledger.countRanges(), "range") + " of " + step.keyspace()
-                    + " in " + String.join(", ", step.datacenters()) + " succeeded in "
-                    + Plurals.format(commandCount, "command"));
+            return Outcome.done(
+                    "Full repair of " + Plurals.format(ledger.countRanges(), "range") + " of " + step.keyspace()
+                            + " in " + String.join(", ", step.datacenters()) + " succeeded in "
+                            + Plurals.format(commandCount, "command"));
         }
         Optional<String> failure = ledger.findFinalFailure();
         if (failure.isPresent()) {

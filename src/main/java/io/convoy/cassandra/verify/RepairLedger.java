@@ -29,19 +29,34 @@ final class RepairLedger {
      * @param size the size estimate with which the commands were created
      * @param previousProgress the stored progress; it is ignored if its fingerprint differs
      */
-    RepairLedger(String placementFingerprint, RepairSize size, List<RepairCommand> commands, Optional<KeyspaceRepairProgress> previousProgress) {
-        Optional<KeyspaceRepairProgress> matchingProgress = previousProgress.filter(repair -> repair.placementFingerprint().equals(placementFingerprint));
+    RepairLedger(
+            String placementFingerprint,
+            RepairSize size,
+            List<RepairCommand> commands,
+            Optional<KeyspaceRepairProgress> previousProgress) {
+        Optional<KeyspaceRepairProgress> matchingProgress =
+                previousProgress.filter(repair -> repair.placementFingerprint().equals(placementFingerprint));
         this.placementFingerprint = placementFingerprint;
         this.size = size;
         this.commands = commands;
-        this.completed = matchingProgress.map(repair -> RunLengthCodec.decode(repair.completed())).orElseGet(BitSet::new);
-        this.running = new TreeMap<>(matchingProgress.map(KeyspaceRepairProgress::running).orElse(Map.of()));
-        this.attemptsByCommand = new TreeMap<>(matchingProgress.map(KeyspaceRepairProgress::attempts).orElse(Map.of()));
+        this.completed = matchingProgress
+                .map(repair -> RunLengthCodec.decode(repair.completed()))
+                .orElseGet(BitSet::new);
+        this.running = new TreeMap<>(
+                matchingProgress.map(KeyspaceRepairProgress::running).orElse(Map.of()));
+        this.attemptsByCommand = new TreeMap<>(
+                matchingProgress.map(KeyspaceRepairProgress::attempts).orElse(Map.of()));
     }
 
     /** Returns the progress to store for the next poll. */
     KeyspaceRepairProgress toMemory() {
-        return new KeyspaceRepairProgress(placementFingerprint, size, commands.size(), RunLengthCodec.encode(completed), running, attemptsByCommand);
+        return new KeyspaceRepairProgress(
+                placementFingerprint,
+                size,
+                commands.size(),
+                RunLengthCodec.encode(completed),
+                running,
+                attemptsByCommand);
     }
 
     List<RepairCommand> commands() {
@@ -110,7 +125,9 @@ final class RepairLedger {
      * hints are kept.
      */
     void reopenCommandsOf(String node) {
-        completed.stream().filter(index -> commandAt(index).nodes().contains(node)).forEach(completed::clear);
+        completed.stream()
+                .filter(index -> commandAt(index).nodes().contains(node))
+                .forEach(completed::clear);
     }
 
     boolean isComplete() {
@@ -121,13 +138,15 @@ final class RepairLedger {
     Optional<String> findFinalFailure() {
         boolean canProgress = !running.isEmpty()
                 || IntStream.range(0, commands.size())
-                        .anyMatch(index -> !completed.get(index) && !attemptsOf(index).hasReachedLimit());
+                        .anyMatch(index ->
+                                !completed.get(index) && !attemptsOf(index).hasReachedLimit());
         return canProgress
                 ? Optional.empty()
                 : attemptsByCommand.values().stream()
                         .filter(RepairAttempts::hasReachedLimit)
                         .findFirst()
-                        .map(attempts -> attempts.lastFailure() + (attempts.haveTablesChanged() ? " (its tables have changed meanwhile)" : ""));
+                        .map(attempts -> attempts.lastFailure()
+                                + (attempts.haveTablesChanged() ? " (its tables have changed meanwhile)" : ""));
     }
 
     int countRanges() {

@@ -31,7 +31,8 @@ record RepairSize(long bytes, int tables) {
 
     /** Extrapolates the keyspace's size from one node's data and the ranges that it owns. */
     static RepairSize estimate(long nodeBytes, List<TokenRange> nodeRanges, int tables) {
-        double share = nodeRanges.stream().mapToDouble(RepairSize::fractionOfRing).sum();
+        double share =
+                nodeRanges.stream().mapToDouble(RepairSize::fractionOfRing).sum();
         long bytes = share == 0 ? nodeBytes : (long) (nodeBytes / Math.min(1, share));
         return new RepairSize(bytes, bytes < SMALL_KEYSPACE_BYTES ? 1 : tables);
     }

@@ -35,12 +35,16 @@ final class RepairViewsHandler implements StepHandler<RepairViews, KeyspaceRepai
 
     @Override
     public Outcome advance(RepairViews step, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
-        List<String> views = SchemaReader.readKeyspaces(connections.forCluster(context.cluster()).connectToAnyNode()).stream()
-                .filter(keyspace -> keyspace.name().equals(step.keyspace()))
-                .flatMap(keyspace -> keyspace.viewNames().stream())
-                .toList();
+        List<String> views =
+                SchemaReader.readKeyspaces(
+                                connections.forCluster(context.cluster()).connectToAnyNode())
+                        .stream()
+                        .filter(keyspace -> keyspace.name().equals(step.keyspace()))
+                        .flatMap(keyspace -> keyspace.viewNames().stream())
+                        .toList();
         return views.isEmpty()
                 ? Outcome.done("Keyspace " + step.keyspace() + " has no materialized view any more")
-                : repairHandler.advance(new RepairKeyspace(step.keyspace(), step.datacenters()), views, context, memory);
+                : repairHandler.advance(
+                        new RepairKeyspace(step.keyspace(), step.datacenters()), views, context, memory);
     }
 }

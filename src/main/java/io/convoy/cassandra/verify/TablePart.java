@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.cassandra.rows.TokenSubrange;
 
 /** The rows of one table within one token subrange. */
-record TablePart(String keyspace, String table,@JsonProperty("stretch")  TokenSubrange subrange) implements Comparable<TablePart> {
+record TablePart(
+        String keyspace,
+        String table,
+        @JsonProperty("stretch") TokenSubrange subrange) implements Comparable<TablePart> {
 
     /** Parses the format of {@link #toString}. Jackson finds this method by its name. */
     static TablePart fromString(String text) {

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.CassandraConnections;
-import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.marks.NodeHintCounts;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.model.Keyspace;
@@ -60,8 +60,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
 
     @Override
     public Outcome advance(VerifyDatacenter step, StepContext context, StepMemory<ComparisonMemory> memory) {
-        RepairClusterSnapshot snapshot = RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
-        AdaptiveConcurrencyLimit concurrencyLimit = snapshot.clusterConnections().updateConcurrencyLimit(snapshot.liveNodes(), connections.executor());
+        RepairClusterSnapshot snapshot =
+                RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+        AdaptiveConcurrencyLimit concurrencyLimit =
+                snapshot.clusterConnections().updateConcurrencyLimit(snapshot.liveNodes(), connections.executor());
         ComparisonMemory stored = ComparisonMemory.loadUnlessStale(memory, context.now());
         DatacenterComparison comparison = new DatacenterComparison(
                 step,
@@ -114,7 +116,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
 
     private static Stream<String> describeWaivedTables(StepContext context, DatacenterComparison comparison) {
         return comparison.existingKeyspaces().stream()
-                .flatMap(keyspace -> RepairClusterSnapshot.tableNames(keyspace).map(table -> keyspace.name() + "." + table))
+                .flatMap(keyspace ->
+                        RepairClusterSnapshot.tableNames(keyspace).map(table -> keyspace.name() + "." + table))
                 .filter(table -> isWaived(context, table))
                 .map(table -> "Table " + table + " is waived: the statements above do not cover it");
     }
@@ -125,7 +128,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * comparison always saves.
      */
     private void saveBaseline(
-            VerifyDatacenter step, StepContext context, RepairClusterSnapshot snapshot, DatacenterComparison comparison) {
+            VerifyDatacenter step,
+            StepContext context,
+            RepairClusterSnapshot snapshot,
+            DatacenterComparison comparison) {
         if (!comparison.toMemory().openParts().isEmpty() && !step.again().orElse(false)) {
             return;
         }
@@ -138,7 +144,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         comparison
                 .toMemory()
                 .scope()
-                .ifPresent(scope -> baselines.saveBaseline(context.cluster().name(), step.datacenter(), comparedKeyspaces, scope.startSnapshot()));
+                .ifPresent(scope -> baselines.saveBaseline(
+                        context.cluster().name(), step.datacenter(), comparedKeyspaces, scope.startSnapshot()));
     }
 
     private static boolean isStandstill(VerifyDatacenter step) {
@@ -150,7 +157,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * that a node missed since.
      */
     private ComparisonScope determineScope(VerifyDatacenter step, StepContext context, RepairClusterSnapshot snapshot) {
-        HintLossSnapshot hintLossSnapshot = NodeHintCounts.takeSnapshot(snapshot.clusterConnections(), snapshot.ring().addresses(), context.now(), connections.executor());
+        HintLossSnapshot hintLossSnapshot = NodeHintCounts.takeSnapshot(
+                snapshot.clusterConnections(), snapshot.ring().addresses(), context.now(), connections.executor());
         Set<String> keyspacesThatMayLoseHints = snapshot.keyspaces().values().stream()
                 .filter(isStandstill(step) ? Keyspace::hasShortLivedHints : Keyspace::mayLoseHints)
                 .map(Keyspace::name)
@@ -159,8 +167,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 hintLossSnapshot,
                 step.again()
                         .filter(isRepeat -> isRepeat)
-                        .flatMap(isRepeat ->
-                                baselines.findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
+                        .flatMap(isRepeat -> baselines.findOldestBaseline(
+                                context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
                 keyspacesThatMayLoseHints);
     }
 
@@ -168,7 +176,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * Returns whether the next poll should follow at once. If clients see high latency, a longer pause lets the nodes
      * serve them.
      */
-    private static boolean canContinueAtOnce(DatacenterComparison comparison, long deadlineNanos, AdaptiveConcurrencyLimit concurrencyLimit) {
+    private static boolean canContinueAtOnce(
+            DatacenterComparison comparison, long deadlineNanos, AdaptiveConcurrencyLimit concurrencyLimit) {
         boolean hasMoreWork = System.nanoTime() - deadlineNanos >= 0
                 || comparison.toMemory().openParts().isEmpty();
         return hasMoreWork && !concurrencyLimit.isLatencyHigh();

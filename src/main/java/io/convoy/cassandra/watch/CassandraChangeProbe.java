@@ -3,14 +3,14 @@ package io.convoy.cassandra.watch;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.SchemaReader;
-import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
@@ -67,7 +67,9 @@ final class CassandraChangeProbe implements DriftProbe {
             return List.of();
         }
         return ExternalRepairs.toDifferences(NodeResponses.queryAll(
-                        ring.addresses(), address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(), connections.executor())
+                        ring.addresses(),
+                        address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(),
+                        connections.executor())
                 .results());
     }
 

@@ -77,8 +77,8 @@ final class CassandraLatencyProbe implements LatencyProbe {
      */
     private static double readMetric(MBeanServerConnection beans, String scope, String name, String attribute)
             throws IOException, JMException {
-        ObjectName bean =
-                StorageService.toObjectName("org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
+        ObjectName bean = StorageService.toObjectName(
+                "org.apache.cassandra.metrics:type=ClientRequest,scope=" + scope + ",name=" + name);
         double value = ((Number) beans.getAttribute(bean, attribute)).doubleValue();
         return Double.isFinite(value) ? value : 0;
     }

@@ -50,20 +50,26 @@ public final class CassandraSchemaGuard implements SchemaGuard {
 
     private List<NodeGuardrails> applyToEveryNode(Cluster cluster, Function<Guardrails, NodeGuardrails> action) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
-        return applyToEveryNode(clusterConnections, address -> action.apply(new Guardrails(clusterConnections.jmxNode(address))));
+        return applyToEveryNode(
+                clusterConnections, address -> action.apply(new Guardrails(clusterConnections.jmxNode(address))));
     }
 
-    private List<NodeGuardrails> applyToEveryNode(ClusterConnections clusterConnections, Function<String, NodeGuardrails> action) {
+    private List<NodeGuardrails> applyToEveryNode(
+            ClusterConnections clusterConnections, Function<String, NodeGuardrails> action) {
         Ring ring = Ring.of(clusterConnections);
-        NodeResponses<NodeGuardrails> responses = NodeResponses.queryAll(ring.addresses(), action, connections.executor());
+        NodeResponses<NodeGuardrails> responses =
+                NodeResponses.queryAll(ring.addresses(), action, connections.executor());
         return ring.addresses().stream()
-                .map(address ->
-                        Optional.ofNullable(responses.results().get(address)).orElseGet(() -> unreachableResult(address, responses)))
+                .map(address -> Optional.ofNullable(responses.results().get(address))
+                        .orElseGet(() -> unreachableResult(address, responses)))
                 .toList();
     }
 
     private static NodeGuardrails unreachableResult(String address, NodeResponses<NodeGuardrails> responses) {
         return new NodeGuardrails(
-                address, false, List.of(), Optional.ofNullable(responses.failures().get(address)));
+                address,
+                false,
+                List.of(),
+                Optional.ofNullable(responses.failures().get(address)));
     }
 }

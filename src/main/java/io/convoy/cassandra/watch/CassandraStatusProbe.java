@@ -2,8 +2,8 @@ package io.convoy.cassandra.watch;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.NodeStatusSample;
 import io.convoy.cassandra.ring.Peer;
@@ -46,7 +46,8 @@ public final class CassandraStatusProbe implements StatusProbe {
         InventoryNodeIndex inventoryNodes = InventoryNodeIndex.of(cluster);
         Set<String> addresses = new HashSet<>(ring.addresses());
         addresses.addAll(inventoryNodes.addresses());
-        NodeResponses<NodeStatusSample> samples = NodeResponses.queryAll(addresses, address -> NodeStatusSample.read(address, clusterConnections), connections.executor());
+        NodeResponses<NodeStatusSample> samples = NodeResponses.queryAll(
+                addresses, address -> NodeStatusSample.read(address, clusterConnections), connections.executor());
         GossipView gossip = GossipView.readFromFirstReachable(listNormalNodes(samples), clusterConnections);
         String schemaVersion = findMostCommonSchemaVersion(samples);
         // A refused JMX connection may also mean that JMX listens on the node's loopback only.
@@ -55,7 +56,9 @@ public final class CassandraStatusProbe implements StatusProbe {
                         || (sampleOf(address, samples).isUnreachable() && !gossip.isKnown()))
                 .toList();
         Set<String> nodesServingCql = NodeResponses.queryAll(
-                        addressesToCheckByCql, address -> new NodeLocalTables(clusterConnections.cqlNode(address)).readClock(), connections.executor())
+                        addressesToCheckByCql,
+                        address -> new NodeLocalTables(clusterConnections.cqlNode(address)).readClock(),
+                        connections.executor())
                 .results()
                 .keySet();
         Set<String> nodesInTransition = samples.results().values().stream()
@@ -65,7 +68,10 @@ public final class CassandraStatusProbe implements StatusProbe {
         for (Peer peer : ring.peers()) {
             String address = peer.address();
             NodeDiagnosis diagnosis = new NodeDiagnosis(
-                    peer, inventoryNodes.nameOf(address), gossip.liveNodes().contains(address), nodesInTransition.contains(address));
+                    peer,
+                    inventoryNodes.nameOf(address),
+                    gossip.liveNodes().contains(address),
+                    nodesInTransition.contains(address));
             NodeStatusSample sample = sampleOf(address, samples);
             boolean servesCql = nodesServingCql.contains(address);
             nodes.add(
@@ -73,9 +79,11 @@ public final class CassandraStatusProbe implements StatusProbe {
                             ? diagnosis.diagnoseWithoutJmx(sample, servesCql)
                             : diagnosis.diagnose(sample, schemaVersion));
         }
-        inventoryNodes.withAddresses(nodesInTransition)
+        inventoryNodes
+                .withAddresses(nodesInTransition)
                 .listOutsideRing(ring)
-                .forEach(inventoryNode -> nodes.add(inventoryNode.observeOutsideRing(samples, nodesInTransition.contains(inventoryNode.address()))));
+                .forEach(inventoryNode -> nodes.add(inventoryNode.observeOutsideRing(
+                        samples, nodesInTransition.contains(inventoryNode.address()))));
         return nodes;
     }
 

@@ -34,11 +34,14 @@ final class ExpectedKeyspaces {
 
     ExpectedKeyspaces(Position position) {
         PlanFacts.extractReplications(position.plan().facts()).forEach(this::allowOnly);
-        position.completedSteps(SetReplication.class).forEach(step -> allowOnly(step.keyspace(), describeReplication(step)));
+        position.completedSteps(SetReplication.class)
+                .forEach(step -> allowOnly(step.keyspace(), describeReplication(step)));
         Map<String, String> undoneReplications = new TreeMap<>();
-        position.undoneSteps(SetReplication.class).forEach(step -> undoneReplications.put(step.keyspace(), describeReplication(step)));
+        position.undoneSteps(SetReplication.class)
+                .forEach(step -> undoneReplications.put(step.keyspace(), describeReplication(step)));
         undoneReplications.forEach(this::allowAlso);
-        position.currentSteps(SetReplication.class).forEach(step -> allowAlso(step.keyspace(), describeReplication(step)));
+        position.currentSteps(SetReplication.class)
+                .forEach(step -> allowAlso(step.keyspace(), describeReplication(step)));
         if (position.startedSteps(ApplyCluster.class).findAny().isPresent()
                 || position.undoneSteps(DeleteCluster.class).findAny().isPresent()) {
             allowOperatorChanges(position.plan());
@@ -60,18 +63,20 @@ final class ExpectedKeyspaces {
                 .filter(SetReplication.class::isInstance)
                 .map(SetReplication.class::cast)
                 .filter(step -> Keyspace.isManagedByK8ssandra(step.keyspace()))
-                .forEach(step ->
-                        listIntermediateReplications(step.replication(), newDatacenters).forEach(stage -> allowAlso(step.keyspace(), stage.toString())));
+                .forEach(step -> listIntermediateReplications(step.replication(), newDatacenters)
+                        .forEach(stage -> allowAlso(step.keyspace(), stage.toString())));
     }
 
     /**
      * Returns the replication with any subset of the new datacenters missing, because k8ssandra-operator chooses their
      * order.
      */
-    private static Set<Replication> listIntermediateReplications(Replication finalReplication, List<String> newDatacenters) {
+    private static Set<Replication> listIntermediateReplications(
+            Replication finalReplication, List<String> newDatacenters) {
         Set<Replication> stages = new LinkedHashSet<>(Set.of(finalReplication));
         if (!newDatacenters.containsAll(finalReplication.factors().keySet())) {
-            newDatacenters.forEach(datacenter -> List.copyOf(stages).forEach(stage -> stages.add(stage.withoutDatacenter(datacenter))));
+            newDatacenters.forEach(datacenter ->
+                    List.copyOf(stages).forEach(stage -> stages.add(stage.withoutDatacenter(datacenter))));
         }
         return stages;
     }
@@ -100,7 +105,9 @@ final class ExpectedKeyspaces {
     }
 
     private void allowAlso(String keyspace, String replication) {
-        allowedReplications.computeIfAbsent(keyspace, ignored -> new LinkedHashSet<>()).add(replication);
+        allowedReplications
+                .computeIfAbsent(keyspace, ignored -> new LinkedHashSet<>())
+                .add(replication);
     }
 
     private static String describeReplication(SetReplication step) {

@@ -1,10 +1,10 @@
 package io.convoy.cassandra.watch;
 
+import io.convoy.base.Plurals;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
@@ -46,10 +46,14 @@ final class ExpectedRing {
         originalLocations = PlanFacts.extractNodes(position.plan().facts());
         leavingDatacenters = Stream.concat(
                         position.startedSteps(DecommissionNode.class).map(DecommissionNode::datacenter),
-                        Stream.concat(position.currentSteps(LeaveDatacenter.class), position.undoneSteps(LeaveDatacenter.class))
+                        Stream.concat(
+                                        position.currentSteps(LeaveDatacenter.class),
+                                        position.undoneSteps(LeaveDatacenter.class))
                                 .map(LeaveDatacenter::datacenter))
                 .collect(Collectors.toSet());
-        decommissionedNodes = position.completedSteps(DecommissionNode.class).map(DecommissionNode::address).collect(Collectors.toSet());
+        decommissionedNodes = position.completedSteps(DecommissionNode.class)
+                .map(DecommissionNode::address)
+                .collect(Collectors.toSet());
         joinedRackSizes = position.completedSteps(JoinDatacenter.class)
                 .collect(Collectors.toMap(JoinDatacenter::datacenter, JoinDatacenter::nodesPerRack, (a, b) -> b));
         changingDatacenters = Stream.of(
@@ -87,7 +91,8 @@ final class ExpectedRing {
         String location = locationOf(peer);
         String originalLocation = originalLocations.get(peer.address());
         if (decommissionedNodes.contains(peer.address())) {
-            differences.add(new Difference("node " + peer.address(), "in the ring, in " + location, "that it has left"));
+            differences.add(
+                    new Difference("node " + peer.address(), "in the ring, in " + location, "that it has left"));
         } else if (originalLocation == null && !isExpectedNewNode(peer)) {
             differences.add(new Difference("node " + peer.address(), "new in " + location, "no such node"));
         } else if (originalLocation != null && !originalLocation.equals(location)) {
@@ -110,7 +115,9 @@ final class ExpectedRing {
                 .toList();
         if (members.size() != plannedCount) {
             differences.add(new Difference(
-                    "rack " + rack + " of " + datacenter, "made of nodes " + members, Plurals.format(plannedCount, "node")));
+                    "rack " + rack + " of " + datacenter,
+                    "made of nodes " + members,
+                    Plurals.format(plannedCount, "node")));
         }
     }
 

@@ -32,7 +32,8 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
          * @param isMoving whether a ring member sees it joining, leaving or moving
          */
         ObservedNode observeOutsideRing(NodeResponses<NodeStatusSample> samples, boolean isMoving) {
-            Optional<NodeStatusSample> sample = Optional.ofNullable(samples.results().get(address));
+            Optional<NodeStatusSample> sample =
+                    Optional.ofNullable(samples.results().get(address));
             if (isMoving && sample.isEmpty()) {
                 return new ObservedNode(
                         name,
@@ -46,7 +47,8 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
             }
             String reason = sample.map(status -> "is " + status.mode() + " and not a member of the ring")
                     .orElse(planned ? "is planned" : "is not a member of the ring and does not answer");
-            return new ObservedNode(name, address, datacenter, rack, determineLifecycle(sample), Optional.empty(), false, reason);
+            return new ObservedNode(
+                    name, address, datacenter, rack, determineLifecycle(sample), Optional.empty(), false, reason);
         }
 
         private NodeLifecycle determineLifecycle(Optional<NodeStatusSample> sample) {
@@ -74,7 +76,8 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
     /** Returns a copy that also has placeholder nodes for those addresses that the inventory lacks. */
     InventoryNodeIndex withAddresses(Set<String> addresses) {
         Map<String, InventoryNode> nodes = new HashMap<>(byAddress);
-        addresses.forEach(address -> nodes.putIfAbsent(address, new InventoryNode(address, address, "unknown", "unknown", false)));
+        addresses.forEach(address ->
+                nodes.putIfAbsent(address, new InventoryNode(address, address, "unknown", "unknown", false)));
         return new InventoryNodeIndex(nodes);
     }
 
@@ -84,7 +87,9 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
 
     /** Returns the inventory's name for a node, or its address if the inventory has none. */
     String nameOf(String address) {
-        return Optional.ofNullable(byAddress.get(address)).map(InventoryNode::name).orElse(address);
+        return Optional.ofNullable(byAddress.get(address))
+                .map(InventoryNode::name)
+                .orElse(address);
     }
 
     List<InventoryNode> listOutsideRing(Ring ring) {
@@ -95,10 +100,12 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
     }
 
     private static Stream<InventoryNode> listNodes(Cluster cluster, Datacenter datacenter, boolean planned) {
-        return datacenter.nodes(cluster.name()).stream().flatMap(node -> toInventoryNode(node, datacenter, planned).stream());
+        return datacenter.nodes(cluster.name()).stream()
+                .flatMap(node -> toInventoryNode(node, datacenter, planned).stream());
     }
 
     private static Optional<InventoryNode> toInventoryNode(Node node, Datacenter datacenter, boolean planned) {
-        return node.address().map(address -> new InventoryNode(node.name(), address, datacenter.name(), node.rack(), planned));
+        return node.address()
+                .map(address -> new InventoryNode(node.name(), address, datacenter.name(), node.rack(), planned));
     }
 }

@@ -40,7 +40,8 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
      * peer can be asked about it.
      */
     ObservedNode diagnoseWithoutJmx(NodeStatusSample sample, boolean servesCql) {
-        String reason = (servesCql ? "answers CQL, but not JMX: " : "answers neither CQL nor JMX: ") + sample.jmxFailure();
+        String reason =
+                (servesCql ? "answers CQL, but not JMX: " : "answers neither CQL nor JMX: ") + sample.jmxFailure();
         return new ObservedNode(
                 name,
                 peer.address(),
@@ -71,15 +72,20 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
         if (!live) {
             return NodeLifecycle.UNREACHABLE;
         }
-        return sample.streams().stream().anyMatch(StreamPlan::isRebuild) ? NodeLifecycle.REBUILDING : NodeLifecycle.RUNNING;
+        return sample.streams().stream().anyMatch(StreamPlan::isRebuild)
+                ? NodeLifecycle.REBUILDING
+                : NodeLifecycle.RUNNING;
     }
 
-    private String describeUnavailability(NodeLifecycle lifecycle, NodeStatusSample sample, String commonSchemaVersion) {
+    private String describeUnavailability(
+            NodeLifecycle lifecycle, NodeStatusSample sample, String commonSchemaVersion) {
         if (lifecycle == NodeLifecycle.REBUILDING) {
             return "is being rebuilt: its data is incomplete until that ends";
         }
         if (lifecycle != NodeLifecycle.RUNNING) {
-            return sample.isUnreachable() ? describeJmxFailure() : "is " + sample.mode() + (live ? "" : " and its peers see it DOWN");
+            return sample.isUnreachable()
+                    ? describeJmxFailure()
+                    : "is " + sample.mode() + (live ? "" : " and its peers see it DOWN");
         }
         if (!sample.schemaVersion().equals(commonSchemaVersion)) {
             return "holds schema version " + sample.schemaVersion() + ", most other nodes hold " + commonSchemaVersion;
@@ -87,7 +93,8 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
         return sample.streams().stream()
                 .findFirst()
                 .map(NodeDiagnosis::describeStream)
-                .or(() -> sample.streamsFailure().map(failure -> "may be streaming; its streams cannot be read: " + failure))
+                .or(() -> sample.streamsFailure()
+                        .map(failure -> "may be streaming; its streams cannot be read: " + failure))
                 .orElse(isMoving ? "its peers see it joining, leaving or moving" : "");
     }
 

@@ -56,14 +56,19 @@ final class RingToInventoryMapper {
                         .map(entry -> toDatacenter(name, entry.getKey(), entry.getValue()))
                         .toList(),
                 Optional.of(new Access(
-                        chooseContactPoints(datacenters), access.credentials(), access.jmx(), Optional.empty(), access.route())),
+                        chooseContactPoints(datacenters),
+                        access.credentials(),
+                        access.jmx(),
+                        Optional.empty(),
+                        access.route())),
                 Optional.empty());
     }
 
     /** Converts Cassandra's cluster name into a DNS label. */
     static ClusterName toClusterName(String clusterName) {
         String label = clusterName.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-        String trimmed = label.substring(0, Math.min(MAX_LABEL_LENGTH, label.length())).replaceAll("^-+|-+$", "");
+        String trimmed =
+                label.substring(0, Math.min(MAX_LABEL_LENGTH, label.length())).replaceAll("^-+|-+$", "");
         return new ClusterName(trimmed.isEmpty() ? "cassandra" : trimmed);
     }
 

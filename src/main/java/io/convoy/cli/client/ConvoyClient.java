@@ -73,7 +73,8 @@ public final class ConvoyClient {
 
     /** Posts a JSON body and returns the response as text in the given media type. */
     public String postAs(String path, Object body, String mediaType) {
-        return TerminalSanitizer.sanitize(send("POST", path, toJsonBody(body), mediaType).body());
+        return TerminalSanitizer.sanitize(
+                send("POST", path, toJsonBody(body), mediaType).body());
     }
 
     public JsonNode postBytes(String path, byte[] body) {
@@ -87,7 +88,8 @@ public final class ConvoyClient {
 
     /** Uploads files as a multipart form and returns the response as text in the given media type. */
     public String postFormAs(String path, MultipartForm form, String mediaType) {
-        return TerminalSanitizer.sanitize(send(newFormRequest(path, form, mediaType)).body());
+        return TerminalSanitizer.sanitize(
+                send(newFormRequest(path, form, mediaType)).body());
     }
 
     private HttpRequest.Builder newFormRequest(String path, MultipartForm form, String accept) {
@@ -175,7 +177,8 @@ public final class ConvoyClient {
 
     private ApiErrorException toException(HttpResponse<String> response) {
         try {
-            return ApiErrorException.of(response.statusCode(), mapper.readTree(TerminalSanitizer.sanitizeJson(response.body())));
+            return ApiErrorException.of(
+                    response.statusCode(), mapper.readTree(TerminalSanitizer.sanitizeJson(response.body())));
         } catch (IOException e) {
             return ApiErrorException.of(response.statusCode(), mapper.createObjectNode());
         }

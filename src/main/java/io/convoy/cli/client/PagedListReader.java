@@ -21,7 +21,8 @@ public final class PagedListReader {
             JsonNode page = client.get(path + separator + "limit=" + PAGE_SIZE + cursorParameter);
             page.path("items").forEach(items::add);
             JsonNode next = page.path("next");
-            cursorParameter = next.isTextual() ? "&after=" + URLEncoder.encode(next.asText(), StandardCharsets.UTF_8) : "";
+            cursorParameter =
+                    next.isTextual() ? "&after=" + URLEncoder.encode(next.asText(), StandardCharsets.UTF_8) : "";
         } while (!cursorParameter.isEmpty());
         return items;
     }

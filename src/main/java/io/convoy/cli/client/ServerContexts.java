@@ -96,7 +96,9 @@ public final class ServerContexts {
 
     public ContextsFile load() {
         try {
-            return Files.exists(file) ? JSON.readValue(file.toFile(), ContextsFile.class) : new ContextsFile(null, Map.of());
+            return Files.exists(file)
+                    ? JSON.readValue(file.toFile(), ContextsFile.class)
+                    : new ContextsFile(null, Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read; correct or delete it", e);
         }
@@ -140,7 +142,9 @@ public final class ServerContexts {
      * the current context applies, unless the environment names a server directly.
      */
     public Optional<String> resolveContextName(Optional<String> requestedName, Map<String, String> environment) {
-        if (requestedName.isPresent() || environment.containsKey("CONVOY_URL") || environment.containsKey("CONVOY_PORT")) {
+        if (requestedName.isPresent()
+                || environment.containsKey("CONVOY_URL")
+                || environment.containsKey("CONVOY_PORT")) {
             return requestedName;
         }
         return Optional.ofNullable(environment.get("CONVOY_CONTEXT")).or(() -> Optional.ofNullable(load().current()));

@@ -25,7 +25,8 @@ final class TerminalSanitizer {
 
     /** Returns the JSON with escaped control characters in its strings replaced by spaces. */
     static String sanitizeJson(String json) {
-        return JSON_ESCAPES.matcher(sanitize(json))
+        return JSON_ESCAPES
+                .matcher(sanitize(json))
                 .replaceAll(escape -> ESCAPED_CONTROLS.matcher(escape.group()).matches()
                         ? " "
                         : Matcher.quoteReplacement(escape.group()));

@@ -6,9 +6,9 @@ import io.convoy.api.plans.PlanBody;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Column;
 import io.convoy.cli.output.ClusterSelectionOptions;
 import io.convoy.cli.output.ClusterSelectionOptions.ClusterResult;
+import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,9 @@ import picocli.CommandLine.Option;
 final class ApproveCommand implements Callable<Integer> {
 
     private static final List<Column> COLUMNS = List.of(
-            Column.fromPointer("cluster", "/cluster"), Column.fromPointer("revision", "/revision"), Column.fromPointer("digest", "/digest"));
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("revision", "/revision"),
+            Column.fromPointer("digest", "/digest"));
 
     @Mixin
     ClusterSelectionOptions clusters;
@@ -45,15 +47,18 @@ final class ApproveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return ClusterSelectionOptions.runForEach(session, clusters.resolveNames(session), COLUMNS, this::approveLatestPlan);
+        return ClusterSelectionOptions.runForEach(
+                session, clusters.resolveNames(session), COLUMNS, this::approveLatestPlan);
     }
 
     private ClusterResult approveLatestPlan(String cluster) {
         ConvoyClient client = session.client();
         String latestPlanPath = "/clusters/" + UrlText.encode(cluster) + "/plans/latest";
-        String approvedDigest =
-                digest != null ? digest : client.get(latestPlanPath, PlanBody.class).digest();
-        JsonNode approval = client.put(latestPlanPath + "/approval", Map.of("digest", approvedDigest, "comment", comment));
+        String approvedDigest = digest != null
+                ? digest
+                : client.get(latestPlanPath, PlanBody.class).digest();
+        JsonNode approval =
+                client.put(latestPlanPath + "/approval", Map.of("digest", approvedDigest, "comment", comment));
         return new ClusterResult(
                 0,
                 approval,

@@ -26,7 +26,11 @@ import picocli.CommandLine.Option;
         name = "audit",
         description = "Work with the audit record.",
         mixinStandardHelpOptions = true,
-        subcommands = {AuditCommand.VerifyCommand.class, AuditCommand.CheckpointCommand.class, AuditCommand.ExportCommand.class})
+        subcommands = {
+            AuditCommand.VerifyCommand.class,
+            AuditCommand.CheckpointCommand.class,
+            AuditCommand.ExportCommand.class
+        })
 final class AuditCommand {
 
     /** Asks the server to verify the whole hash chain and to check the recorded history against the program's rules. */
@@ -39,8 +43,10 @@ final class AuditCommand {
             mixinStandardHelpOptions = true)
     static final class VerifyCommand implements Callable<Integer> {
 
-        private static final List<Column> COLUMNS =
-                List.of(Column.fromPointer("intact", "/intact"), Column.fromPointer("entries", "/entries"), Column.fromPointer("head", "/head"));
+        private static final List<Column> COLUMNS = List.of(
+                Column.fromPointer("intact", "/intact"),
+                Column.fromPointer("entries", "/entries"),
+                Column.fromPointer("head", "/head"));
 
         @Option(
                 names = "--against",
@@ -81,7 +87,8 @@ final class AuditCommand {
                     .map(AuditCheckpoint::parse)
                     .toList();
             if (key != null
-                    && !checkpoints.stream().allMatch(checkpoint -> checkpoint.publicKey().equals(key))) {
+                    && !checkpoints.stream()
+                            .allMatch(checkpoint -> checkpoint.publicKey().equals(key))) {
                 throw new IllegalStateException("Not every checkpoint in " + file + " was signed with that key");
             }
             return checkpoints.stream().map(AuditCheckpoint::toString).toList();
@@ -134,7 +141,11 @@ final class AuditCommand {
             while (cursor.isPresent()) {
                 String page = client.getAs("/audit?limit=1000&after=" + cursor.get(), "application/json");
                 session.out().println(page);
-                cursor = NEXT_CURSOR.matcher(page).results().map(match -> match.group(1)).findFirst();
+                cursor = NEXT_CURSOR
+                        .matcher(page)
+                        .results()
+                        .map(match -> match.group(1))
+                        .findFirst();
             }
             session.out().flush();
         }

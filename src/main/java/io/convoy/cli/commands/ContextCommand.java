@@ -81,7 +81,8 @@ final class ContextCommand {
     @Command(name = "use", description = "Send the next commands to this server.", mixinStandardHelpOptions = true)
     int useContext(@Parameters(paramLabel = "NAME") String name) {
         contexts.useContext(name);
-        return printResult("In use: " + name + ", " + contexts.load().requireServer(name).url());
+        return printResult(
+                "In use: " + name + ", " + contexts.load().requireServer(name).url());
     }
 
     @Command(name = "remove", description = "Remove a named server.", mixinStandardHelpOptions = true)

@@ -58,7 +58,8 @@ final class ConvoyCommand implements Runnable {
         ServiceLoader.load(OptionalCommand.class).forEach(convoy::addSubcommand);
         SteeringCommands.addTo(convoy);
         convoy.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, new GroupedCommandListRenderer());
-        return convoy.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(ConvoyCommand::reportFailure);
+        return convoy.setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionExceptionHandler(ConvoyCommand::reportFailure);
     }
 
     @Override

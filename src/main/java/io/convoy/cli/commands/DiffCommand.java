@@ -10,10 +10,10 @@ import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ImportReport;
 import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.PlanDifferenceFormatter;
-import io.convoy.cli.output.CommandSession;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.wave.service.ProgramVersions;
 import java.io.IOException;
@@ -56,7 +56,10 @@ final class DiffCommand {
         JsonNode difference = session.client()
                 .get("/clusters/" + UrlText.encode(cluster) + "/plans/" + UrlText.encode(revision) + "/diff"
                         + (against == null ? "" : "?against=" + UrlText.encode(against)));
-        return showDifferences(session, difference, PlanDifferenceFormatter.formatLines(ApiResponses.read(difference, PlanDifferenceBody.class)));
+        return showDifferences(
+                session,
+                difference,
+                PlanDifferenceFormatter.formatLines(ApiResponses.read(difference, PlanDifferenceBody.class)));
     }
 
     @Command(
@@ -78,7 +81,9 @@ final class DiffCommand {
             return showDifferences(session, LineDifference.diff(currentLines, splitLines(fileYaml)));
         }
         List<String> earlierLines = fetchVersionLines(client, one == null ? findPreviousVersion(client) : one);
-        return showDifferences(session, LineDifference.diff(earlierLines, other == null ? currentLines : fetchVersionLines(client, other)));
+        return showDifferences(
+                session,
+                LineDifference.diff(earlierLines, other == null ? currentLines : fetchVersionLines(client, other)));
     }
 
     @Command(

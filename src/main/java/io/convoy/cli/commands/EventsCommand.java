@@ -29,7 +29,8 @@ final class EventsCommand implements Callable<Integer> {
             Column.fromPointer("who", "/actor"),
             Column.fromPointer("what", "/act"),
             Column.fromPointer("of", "/subject"),
-            Column.computed("details", event -> event.path("details").toString()).wideOnly());
+            Column.computed("details", event -> event.path("details").toString())
+                    .wideOnly());
 
     @Option(
             names = {"-f", "--follow"},

@@ -68,10 +68,13 @@ final class EvidenceCommand implements Callable<Integer> {
     private static List<String> formatEvidence(Evidence evidence) {
         List<String> lines = new ArrayList<>();
         lines.add(evidence.cluster() + ": " + evidence.outcome() + ", "
-                + evidence.ended().map(TimestampFormatter::formatToMinute).orElse("since " + TimestampFormatter.formatToMinute(evidence.began())));
+                + evidence.ended()
+                        .map(TimestampFormatter::formatToMinute)
+                        .orElse("since " + TimestampFormatter.formatToMinute(evidence.began())));
         lines.add(evidence.plan().summary());
         evidence.approvals()
-                .forEach(approval -> lines.add("Approved by " + approval.by() + ", " + TimestampFormatter.formatToMinute(approval.at())));
+                .forEach(approval -> lines.add(
+                        "Approved by " + approval.by() + ", " + TimestampFormatter.formatToMinute(approval.at())));
         evidence.losses().forEach(loss -> lines.add("Loss accepted by " + describeDecision(loss)));
         evidence.decisions().stream()
                 .filter(decision -> decision.what().matches("(?s)step\\.(overridden|waived) .*"))
@@ -80,7 +83,8 @@ final class EvidenceCommand implements Callable<Integer> {
         for (Evidence.StepEvidence step : evidence.steps()) {
             if (step.check() && step.status().equals("DONE")) {
                 lines.add("");
-                lines.add(step.title() + " (" + step.at().map(TimestampFormatter::formatToMinute).orElse("") + ")");
+                lines.add(step.title() + " ("
+                        + step.at().map(TimestampFormatter::formatToMinute).orElse("") + ")");
                 step.seen().forEach(note -> lines.add("  " + note));
             }
         }
@@ -93,8 +97,8 @@ final class EvidenceCommand implements Callable<Integer> {
     }
 
     private static List<String> formatMeasurement(Measurement measurement) {
-        List<String> lines =
-                new ArrayList<>(List.of("", measurement.title() + " (" + TimestampFormatter.formatToMinute(measurement.at()) + ")"));
+        List<String> lines = new ArrayList<>(
+                List.of("", measurement.title() + " (" + TimestampFormatter.formatToMinute(measurement.at()) + ")"));
         measurement.rows().stream()
                 .limit(MAX_ROWS)
                 .forEach(row -> lines.add(IntStream.range(0, row.size())

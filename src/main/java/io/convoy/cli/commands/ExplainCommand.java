@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.ExplanationFormatter;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.ExplanationFormatter;
 import io.convoy.wave.service.Explanation;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -35,7 +35,10 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         JsonNode explanation = session.client().get("/clusters/" + UrlText.encode(cluster) + "/explain");
-        session.printResult(explanation, COLUMNS, ExplanationFormatter.formatLines(ApiResponses.read(explanation, Explanation.class)));
+        session.printResult(
+                explanation,
+                COLUMNS,
+                ExplanationFormatter.formatLines(ApiResponses.read(explanation, Explanation.class)));
         return 0;
     }
 }

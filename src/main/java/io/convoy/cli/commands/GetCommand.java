@@ -2,8 +2,8 @@ package io.convoy.cli.commands;
 
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.WatchOption;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -49,12 +49,14 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
         return text.toString();
     }
 
-    private static void appendGroup(StringBuilder text, String heading, List<String> names, Map<String, Help> commands) {
+    private static void appendGroup(
+            StringBuilder text, String heading, List<String> names, Map<String, Help> commands) {
         text.append(String.format("%n%s:%n", heading));
         for (String name : names) {
             Help command = java.util.Objects.requireNonNull(commands.get(name));
             String[] description = command.commandSpec().usageMessage().description();
-            text.append(String.format("  %-" + NAME_COLUMN_WIDTH + "s%s%n", name, description.length == 0 ? "" : description[0]));
+            text.append(String.format(
+                    "  %-" + NAME_COLUMN_WIDTH + "s%s%n", name, description.length == 0 ? "" : description[0]));
         }
     }
 }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
-import io.convoy.cli.output.ImportReport;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.ImportReport;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;

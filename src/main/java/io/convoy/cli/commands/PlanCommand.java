@@ -6,12 +6,12 @@ import io.convoy.base.DurationText;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Column;
 import io.convoy.cli.output.ClusterSelectionOptions;
 import io.convoy.cli.output.ClusterSelectionOptions.ClusterResult;
+import io.convoy.cli.output.Column;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.PlanFiles;
 import io.convoy.cli.output.PlanOutline;
-import io.convoy.cli.output.CommandSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -48,7 +48,9 @@ final class PlanCommand implements Callable<Integer> {
             Column.fromPointer("cluster", "/cluster"),
             Column.fromPointer("revision", "/revision"),
             Column.fromPointer("digest", "/digest"),
-            Column.computed("blocked", revision -> PlanOutline.of(revision).describeBlockers().isEmpty() ? "" : "blocked"));
+            Column.computed(
+                    "blocked",
+                    revision -> PlanOutline.of(revision).describeBlockers().isEmpty() ? "" : "blocked"));
 
     @Mixin
     ClusterSelectionOptions clusters;
@@ -87,9 +89,9 @@ final class PlanCommand implements Callable<Integer> {
         JsonNode revision = createPlan(cluster);
         PlanOutline plan = PlanOutline.of(revision);
         List<String> blockers = plan.describeBlockers();
-        String summary =
-                cluster + ": revision " + ApiResponses.read(revision, PlanBody.class).revision() + ", "
-                        + plan.describeLength() + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
+        String summary = cluster + ": revision "
+                + ApiResponses.read(revision, PlanBody.class).revision() + ", " + plan.describeLength()
+                + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
         return new ClusterResult(blockers.isEmpty() ? 0 : EXIT_BLOCKED, revision, List.of(summary));
     }
 

@@ -1,8 +1,8 @@
 package io.convoy.cli.commands;
 
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.Listing;
 import io.convoy.program.form.Selection;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -75,7 +75,9 @@ record ProposedTargets(String provider, String region, String strategy) {
                 .path("racks")
                 .forEach(rack -> nodeCounts.merge(
                         rack.path("name").asText(), rack.path("nodes").asInt(), Integer::sum));
-        datacenter.path("nodes").forEach(node -> nodeCounts.merge(node.path("rack").asText(), 1, Integer::sum));
+        datacenter
+                .path("nodes")
+                .forEach(node -> nodeCounts.merge(node.path("rack").asText(), 1, Integer::sum));
         return nodeCounts;
     }
 }

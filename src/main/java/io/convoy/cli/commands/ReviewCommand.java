@@ -5,8 +5,8 @@ import io.convoy.api.plans.ClientsBody;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
-import io.convoy.cli.output.PlanOutline;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.PlanOutline;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,7 +37,8 @@ final class ReviewCommand implements Callable<Integer> {
         List<String> blockers = PlanOutline.of(plan).describeBlockers();
         session.printMessages(blockers);
         session.printMessages(ClusterOverview.fetchLines(client, cluster));
-        session.printMessages(describeClients(client.get("/clusters/" + UrlText.encode(cluster) + "/clients", ClientsBody.class)));
+        session.printMessages(
+                describeClients(client.get("/clusters/" + UrlText.encode(cluster) + "/clients", ClientsBody.class)));
         session.printResult(plan, List.of(), List.of("", client.getAs(path, "text/markdown")));
         return blockers.isEmpty() ? 0 : EXIT_BLOCKED;
     }

@@ -12,12 +12,12 @@ import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.simulation.forecast.MonteCarloForecast;
-import io.convoy.simulation.forecast.LimitCost;
 import io.convoy.simulation.forecast.ClusterOrderOptimizer;
-import io.convoy.simulation.forecast.ProgramProposer;
 import io.convoy.simulation.forecast.DetailedSimulation;
+import io.convoy.simulation.forecast.LimitCost;
+import io.convoy.simulation.forecast.MonteCarloForecast;
 import io.convoy.simulation.forecast.ProgramPatcher;
+import io.convoy.simulation.forecast.ProgramProposer;
 import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.Simulator;
@@ -107,16 +107,17 @@ final class SimulateCommand implements Callable<Integer> {
         Program effectiveProgram = loadProgram(fleet);
         Scenario scenario = createScenario(effectiveProgram, fleet);
         SimulationReport report = new SimulationReport(out, scenario.roster());
-        DetailedSimulation expectedRun = DetailedSimulation.of(scenario.withRandomness(RandomnessModel.DETERMINISTIC), seed);
+        DetailedSimulation expectedRun =
+                DetailedSimulation.of(scenario.withRandomness(RandomnessModel.DETERMINISTIC), seed);
         report.printHeader(fleet.name(), scenario.initialSituation().now());
         SimulationProgress progress = new SimulationProgress(out, runs);
         MonteCarloForecast forecast = MonteCarloForecast.of(scenario, runs, seed, progress::increment);
         progress.finish();
         report.printWaves(expectedRun.result(), forecast);
         report.printCriticalChain(expectedRun);
-        report.printRuleCosts(LimitCost.estimateAll(
-                effectiveProgram, variant -> Simulator.simulate(createScenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)
-                        .duration()));
+        report.printRuleCosts(LimitCost.estimateAll(effectiveProgram, variant -> Simulator.simulate(
+                        createScenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)
+                .duration()));
         report.printUnfinishedClusters(expectedRun);
         writeGanttChart(out, expectedRun);
         return 0;
@@ -149,7 +150,10 @@ final class SimulateCommand implements Callable<Integer> {
 
     private Program proposeProgram(Fleet fleet) throws IOException {
         Program effectiveProgram = loadProgram(fleet);
-        return program == null ? effectiveProgram : ClusterOrderOptimizer.optimize(effectiveProgram, toSubjects(fleet, effectiveProgram.durationModelOrDefault()), startTime());
+        return program == null
+                ? effectiveProgram
+                : ClusterOrderOptimizer.optimize(
+                        effectiveProgram, toSubjects(fleet, effectiveProgram.durationModelOrDefault()), startTime());
     }
 
     private Instant startTime() {
@@ -166,9 +170,11 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private Scenario createScenario(Program simulatedProgram, Fleet fleet) {
-        ProgramRoster roster = ProgramRoster.of(simulatedProgram, toSubjects(fleet, simulatedProgram.durationModelOrDefault()));
+        ProgramRoster roster =
+                ProgramRoster.of(simulatedProgram, toSubjects(fleet, simulatedProgram.durationModelOrDefault()));
         if (!roster.findDependencyCycle().isEmpty()) {
-            throw new IllegalStateException("These clusters would wait for each other forever: " + roster.findDependencyCycle());
+            throw new IllegalStateException(
+                    "These clusters would wait for each other forever: " + roster.findDependencyCycle());
         }
         return Scenario.fromStart(roster, startTime(), RandomnessModel.DEFAULT);
     }

@@ -1,19 +1,18 @@
 package io.convoy.cli.commands;
 
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.NodeStatusBody;
-import io.convoy.database.Unreadable;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
 import io.convoy.cli.output.Column;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.HookStatusFormatter;
 import io.convoy.cli.output.Listing;
-import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.WatchOption;
+import io.convoy.database.Unreadable;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,8 @@ final class StatusCommand implements Callable<Integer> {
             Column.fromPointer("lifecycle", "/lifecycle"),
             Column.computed(
                     "operation",
-                    node -> describeOperation(ApiResponses.read(node, NodeStatusBody.class).operation())),
+                    node -> describeOperation(
+                            ApiResponses.read(node, NodeStatusBody.class).operation())),
             Column.computed("available", node -> node.path("fullyAvailable").asBoolean() ? "yes" : "no"),
             Column.fromPointer(REASON_COLUMN_TITLE, "/reason"),
             Column.fromPointer("since", "/since").wideOnly());
@@ -70,20 +70,23 @@ final class StatusCommand implements Callable<Integer> {
 
     private void showFleet(ConvoyClient client) {
         if (session.isHumanReadable()) {
-            session.printMessages(
-                    describeUnreadableRows(client.getItems("/unreadable", Unreadable.class)).toList());
-            session.printMessages(
-                    HookStatusFormatter.describeFailingSubscribers(ApiResponses.readAll(PagedListReader.fetchAll(client, "/subscribers"), SubscriberReport.class))
-                            .toList());
+            session.printMessages(describeUnreadableRows(client.getItems("/unreadable", Unreadable.class))
+                    .toList());
+            session.printMessages(HookStatusFormatter.describeFailingSubscribers(ApiResponses.readAll(
+                            PagedListReader.fetchAll(client, "/subscribers"), SubscriberReport.class))
+                    .toList());
         }
-        watchOption.printList(session, () -> PagedListReader.fetchAll(client, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());
+        watchOption.printList(
+                session, () -> PagedListReader.fetchAll(client, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());
     }
 
     private void showCluster(ConvoyClient client) {
-        ClusterStatusBody status = client.get("/clusters/" + UrlText.encode(cluster) + "/status", ClusterStatusBody.class);
+        ClusterStatusBody status =
+                client.get("/clusters/" + UrlText.encode(cluster) + "/status", ClusterStatusBody.class);
         if (session.isHumanReadable()) {
             session.printMessages(ClusterOverview.fetchLines(client, cluster));
-            session.printMessages(HookStatusFormatter.describePendingWebhook(client, cluster).toList());
+            session.printMessages(
+                    HookStatusFormatter.describePendingWebhook(client, cluster).toList());
             session.printMessages(List.of(describeSchemaChanges(status)));
         }
         Optional<String> sharedReason = findSharedReason(status.nodes());
@@ -91,7 +94,8 @@ final class StatusCommand implements Callable<Integer> {
         session.printMessages(List.of(""));
         watchOption.printList(
                 session,
-                () -> client.get("/clusters/" + UrlText.encode(cluster) + "/status").path("nodes"),
+                () -> client.get("/clusters/" + UrlText.encode(cluster) + "/status")
+                        .path("nodes"),
                 sharedReason.isEmpty()
                         ? NODE_COLUMNS
                         : NODE_COLUMNS.stream()

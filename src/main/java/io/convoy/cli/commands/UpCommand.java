@@ -1,9 +1,9 @@
 package io.convoy.cli.commands;
 
+import io.convoy.cli.server.BundledPostgres;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.cli.server.HomeLock;
 import io.convoy.cli.server.ListeningPort;
-import io.convoy.cli.server.BundledPostgres;
 import io.convoy.cli.server.StartFailure;
 import io.quarkus.runtime.Quarkus;
 import java.io.PrintWriter;
@@ -60,7 +60,9 @@ final class UpCommand implements Callable<Integer> {
         HomeLock lock = HomeLock.acquire(home);
         BundledPostgres postgres = BundledPostgres.start(home);
         CountDownLatch serverStopped = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopPostgresAfterServer(serverStopped, postgres, lock), "postgresql-stop"));
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> stopPostgresAfterServer(serverStopped, postgres, lock), "postgresql-stop"));
         System.setProperty(JDBC_URL, postgres.jdbcUrl());
         System.setProperty("quarkus.datasource.username", postgres.convoyLogin().user());
         System.setProperty("quarkus.datasource.password", postgres.convoyLogin().password());

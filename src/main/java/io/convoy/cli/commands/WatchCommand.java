@@ -1,8 +1,8 @@
 package io.convoy.cli.commands;
 
+import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.RunFollower;
 import io.convoy.cli.output.RunView;
-import io.convoy.cli.output.CommandSession;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -53,14 +53,16 @@ public final class ClusterOverview {
         addLine(
                 "Run",
                 RunView.findLatest(client, cluster)
-                        .map(run -> run.state() + " since " + TimestampFormatter.formatToMinute(run.changedAt()) + ", " + run.id())
+                        .map(run -> run.state() + " since " + TimestampFormatter.formatToMinute(run.changedAt()) + ", "
+                                + run.id())
                         .orElse("none yet"));
         addLine("Window", describeWindow(restrictions.window()));
         restrictions
                 .holds()
                 .forEach(hold -> addLine(
                         "Hold",
-                        hold.scope() + " by " + hold.setBy() + " " + TimestampFormatter.describeEnd(hold) + ": " + hold.reason()));
+                        hold.scope() + " by " + hold.setBy() + " " + TimestampFormatter.describeEnd(hold) + ": "
+                                + hold.reason()));
         lines.addAll(ExplanationFormatter.formatLines(explanation));
     }
 

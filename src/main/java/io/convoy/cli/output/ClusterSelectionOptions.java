@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ApiErrorException;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import java.io.PrintWriter;
@@ -40,7 +40,9 @@ public final class ClusterSelectionOptions {
     public List<String> resolveNames(CommandSession session) {
         List<String> names = new ArrayList<>(named);
         if (select != null) {
-            ApiResponses.readAll(PagedListReader.fetchAll(session.client(), "/clusters?select=" + UrlText.encode(select)), ClusterSummary.class)
+            ApiResponses.readAll(
+                            PagedListReader.fetchAll(session.client(), "/clusters?select=" + UrlText.encode(select)),
+                            ClusterSummary.class)
                     .forEach(cluster -> names.add(cluster.name()));
         }
         if (names.isEmpty()) {
@@ -65,7 +67,8 @@ public final class ClusterSelectionOptions {
      *
      * @return 1 if the action failed for any cluster, otherwise the highest exit code
      */
-    public static int runForEach(CommandSession session, List<String> names, List<Column> columns, Function<String, ClusterResult> action) {
+    public static int runForEach(
+            CommandSession session, List<String> names, List<Column> columns, Function<String, ClusterResult> action) {
         int worstExitCode = 0;
         ArrayNode jsonResults = JsonNodeFactory.instance.arrayNode();
         for (String name : names) {
@@ -75,7 +78,9 @@ public final class ClusterSelectionOptions {
                 jsonResults.add(success.json());
             });
             int exitCode = result.map(ClusterResult::exitCode).orElse(EXIT_FAILED);
-            worstExitCode = exitCode == EXIT_FAILED || worstExitCode == EXIT_FAILED ? EXIT_FAILED : Math.max(worstExitCode, exitCode);
+            worstExitCode = exitCode == EXIT_FAILED || worstExitCode == EXIT_FAILED
+                    ? EXIT_FAILED
+                    : Math.max(worstExitCode, exitCode);
         }
         if (names.size() == 1 && jsonResults.size() == 1) {
             session.printResult(jsonResults.get(0), columns, List.of());
@@ -85,7 +90,8 @@ public final class ClusterSelectionOptions {
         return worstExitCode;
     }
 
-    private static Optional<ClusterResult> tryAction(CommandSession session, String name, Function<String, ClusterResult> action) {
+    private static Optional<ClusterResult> tryAction(
+            CommandSession session, String name, Function<String, ClusterResult> action) {
         try {
             return Optional.of(action.apply(name));
         } catch (ApiErrorException error) {

@@ -13,8 +13,12 @@ public final class ExplanationFormatter {
         List<String> lines = new ArrayList<>();
         lines.add(explanation.cluster() + ": " + explanation.reason());
         explanation.instructions().forEach(instruction -> lines.add("  - " + instruction));
-        explanation.expectedRelease().ifPresent(time -> lines.add("Expected release: " + TimestampFormatter.formatToMinute(time)));
-        explanation.expectedStart().ifPresent(time -> lines.add("Expected to start: " + TimestampFormatter.formatToMinute(time)));
+        explanation
+                .expectedRelease()
+                .ifPresent(time -> lines.add("Expected release: " + TimestampFormatter.formatToMinute(time)));
+        explanation
+                .expectedStart()
+                .ifPresent(time -> lines.add("Expected to start: " + TimestampFormatter.formatToMinute(time)));
         return lines;
     }
 }

@@ -2,9 +2,9 @@ package io.convoy.cli.output;
 
 import io.convoy.api.runs.DeliveryBody;
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.hooks.subscriptions.SubscriberReport;
-import io.convoy.base.Plurals;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -36,7 +36,9 @@ public final class LineDifference {
     }
 
     private static boolean isNearChange(List<String> merged, int index) {
-        return merged.subList(Math.max(0, index - CONTEXT_LINES), Math.min(merged.size(), index + CONTEXT_LINES + 1)).stream()
+        return merged
+                .subList(Math.max(0, index - CONTEXT_LINES), Math.min(merged.size(), index + CONTEXT_LINES + 1))
+                .stream()
                 .anyMatch(line -> !line.startsWith(" "));
     }
 

@@ -15,11 +15,13 @@ final class ListColumns {
             Column.fromPointer("state", "/state"),
             Column.fromPointer("wave", "/wave"),
             Column.fromPointer("version", "/version").wideOnly(),
-            Column.computed("regions", cluster -> joinTexts(cluster.path("regions"))).wideOnly(),
+            Column.computed("regions", cluster -> joinTexts(cluster.path("regions")))
+                    .wideOnly(),
             Column.fromPointer("environment", "/environment").wideOnly(),
             Column.fromPointer("tier", "/tier").wideOnly(),
             Column.fromPointer("owner", "/owner/team").wideOnly(),
-            Column.computed("labels", cluster -> formatLabels(cluster.path("labels"))).wideOnly());
+            Column.computed("labels", cluster -> formatLabels(cluster.path("labels")))
+                    .wideOnly());
 
     static final List<Column> RUNS = List.of(
             Column.fromPointer("run", "/id"),
@@ -46,7 +48,11 @@ final class ListColumns {
     static final List<Column> HOLDS = List.of(
             Column.fromPointer("scope", "/scope"),
             Column.fromPointer("clusters", "/clusters"),
-            Column.computed("until", hold -> hold.path("until").isTextual() ? TimestampFormatter.formatToMinute(hold.path("until")) : "released"),
+            Column.computed(
+                    "until",
+                    hold -> hold.path("until").isTextual()
+                            ? TimestampFormatter.formatToMinute(hold.path("until"))
+                            : "released"),
             Column.fromPointer("reason", "/reason"),
             Column.fromPointer("set by", "/setBy"));
 

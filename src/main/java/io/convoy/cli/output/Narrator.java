@@ -16,7 +16,8 @@ public final class Narrator implements AutoCloseable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(8);
 
     private final PrintWriter out;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(Narrator::newDaemonThread);
+    private final ScheduledExecutorService scheduler =
+            Executors.newSingleThreadScheduledExecutor(Narrator::newDaemonThread);
     private volatile long lastOutputNanos = System.nanoTime();
     private volatile Supplier<String> idleStatus = () -> "Starting";
 
@@ -47,7 +48,8 @@ public final class Narrator implements AutoCloseable {
     public void beginActivity(String activity) {
         printLine(activity + " …");
         long startNanos = System.nanoTime();
-        setIdleStatus(() -> activity + ", since " + DurationText.format(Duration.ofNanos(System.nanoTime() - startNanos)));
+        setIdleStatus(
+                () -> activity + ", since " + DurationText.format(Duration.ofNanos(System.nanoTime() - startNanos)));
     }
 
     /** Sets the status that is printed from now on when there is no other output. */

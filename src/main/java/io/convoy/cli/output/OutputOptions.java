@@ -59,8 +59,8 @@ public final class OutputOptions {
 
     private static void printTable(PrintWriter out, JsonNode items, List<Column> columns) {
         TextTable table = new TextTable(columns.stream().map(Column::title).toList());
-        items.forEach(item ->
-                table.addRow(columns.stream().map(column -> column.valueOf(item)).toList()));
+        items.forEach(item -> table.addRow(
+                columns.stream().map(column -> column.valueOf(item)).toList()));
         out.print(table.render(Terminal.width()));
         if (items.isEmpty()) {
             out.println("(none)");
@@ -70,8 +70,9 @@ public final class OutputOptions {
     private static void printCsv(PrintWriter out, JsonNode items, List<Column> columns) {
         out.println(String.join(",", columns.stream().map(Column::title).toList()));
         StreamSupport.stream(items.spliterator(), false)
-                .map(item ->
-                        columns.stream().map(column -> quoteCsvCell(column.valueOf(item))).toList())
+                .map(item -> columns.stream()
+                        .map(column -> quoteCsvCell(column.valueOf(item)))
+                        .toList())
                 .forEach(cells -> out.println(String.join(",", cells)));
     }
 

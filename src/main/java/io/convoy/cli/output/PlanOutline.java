@@ -2,8 +2,8 @@ package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.DurationText;
-import io.convoy.cli.client.ApiResponses;
 import io.convoy.base.Plurals;
+import io.convoy.cli.client.ApiResponses;
 import io.convoy.plan.model.Finding;
 import java.time.Duration;
 import java.util.List;

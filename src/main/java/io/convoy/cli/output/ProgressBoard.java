@@ -81,8 +81,8 @@ public final class ProgressBoard {
         lines.add(String.format(
                 "  ▶ %-44s %s  %s", truncate(step.title(), 44), formatBar(progress.fraction()), progress.detail()));
         for (Progress.Part part : progress.parts()) {
-            lines.add(
-                    String.format("      %-40s %s  %s", truncate(part.name(), 40), formatBar(part.fraction()), part.detail()));
+            lines.add(String.format(
+                    "      %-40s %s  %s", truncate(part.name(), 40), formatBar(part.fraction()), part.detail()));
         }
         lines.forEach(line -> out.println(truncate(line.replace('\n', ' '), Terminal.width() - 1)));
         drawnLineCount += lines.size();
@@ -101,7 +101,9 @@ public final class ProgressBoard {
             return " ".repeat(BAR_WIDTH + 5);
         }
         int filledWidth = (int) Math.round(fraction.getAsDouble() * BAR_WIDTH);
-        return "█".repeat(filledWidth) + "░".repeat(BAR_WIDTH - filledWidth) + String.format("%4.0f%%", fraction.getAsDouble() * 100);
+        return "█".repeat(filledWidth)
+                + "░".repeat(BAR_WIDTH - filledWidth)
+                + String.format("%4.0f%%", fraction.getAsDouble() * 100);
     }
 
     private static String truncate(String text, int width) {

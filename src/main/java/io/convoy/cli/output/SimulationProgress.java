@@ -27,7 +27,8 @@ public final class SimulationProgress {
     }
 
     private synchronized void draw(int completedCount) {
-        out.print("\r" + ProgressBoard.formatBar(OptionalDouble.of((double) completedCount / total)) + "  " + total + " simulated programs");
+        out.print("\r" + ProgressBoard.formatBar(OptionalDouble.of((double) completedCount / total)) + "  " + total
+                + " simulated programs");
         out.flush();
     }
 

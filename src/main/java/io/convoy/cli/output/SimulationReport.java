@@ -3,10 +3,10 @@ package io.convoy.cli.output;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.Wave;
 import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.simulation.forecast.MonteCarloForecast;
-import io.convoy.simulation.forecast.LimitCost;
-import io.convoy.simulation.forecast.TimePercentiles;
 import io.convoy.simulation.forecast.DetailedSimulation;
+import io.convoy.simulation.forecast.LimitCost;
+import io.convoy.simulation.forecast.MonteCarloForecast;
+import io.convoy.simulation.forecast.TimePercentiles;
 import io.convoy.simulation.run.SimulationResult;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -46,7 +46,9 @@ public final class SimulationReport {
             long clusterCount = roster.members().stream()
                     .filter(member -> member.wave().name().equals(wave.name()))
                     .count();
-            String end = expected.waveCompletionTime(wave.name()).map(MINUTE_FORMAT::format).orElse("never");
+            String end = expected.waveCompletionTime(wave.name())
+                    .map(MINUTE_FORMAT::format)
+                    .orElse("never");
             table.addRow(formatRow(
                     wave.name(),
                     clusterCount,
@@ -78,7 +80,10 @@ public final class SimulationReport {
         TextTable table = new TextTable(List.of("cluster", "from", "to", "waited for"));
         for (ChainLink link : expected.criticalChain()) {
             table.addRow(List.of(
-                    link.cluster().value(), MINUTE_FORMAT.format(link.start()), MINUTE_FORMAT.format(link.end()), link.waitedFor()));
+                    link.cluster().value(),
+                    MINUTE_FORMAT.format(link.start()),
+                    MINUTE_FORMAT.format(link.end()),
+                    link.waitedFor()));
         }
         printTable(table);
     }

@@ -37,6 +37,7 @@ public final class TimestampFormatter {
 
     /** Describes when or how a hold ends. */
     public static String describeEnd(HoldView hold) {
-        return "until " + hold.until().map(TimestampFormatter::formatToMinute).orElse("./convoy release " + hold.scope());
+        return "until "
+                + hold.until().map(TimestampFormatter::formatToMinute).orElse("./convoy release " + hold.scope());
     }
 }

@@ -81,7 +81,9 @@ final class OrderFiles {
             value.forEach(element -> copy.add(protectFromTemplating(element)));
             return copy;
         }
-        return JINJA_DELIMITER.matcher(value.asText()).find() ? JSON.objectNode().set("__ansible_unsafe", value) : value;
+        return JINJA_DELIMITER.matcher(value.asText()).find()
+                ? JSON.objectNode().set("__ansible_unsafe", value)
+                : value;
     }
 
     /**

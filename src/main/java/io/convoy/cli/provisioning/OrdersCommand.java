@@ -63,7 +63,8 @@ public final class OrdersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode orders = PagedListReader.fetchAll(session.client(), "/clusters/" + UrlText.encode(cluster) + "/orders");
+        JsonNode orders =
+                PagedListReader.fetchAll(session.client(), "/clusters/" + UrlText.encode(cluster) + "/orders");
         session.printList(orders, COLUMNS);
         if (ApiResponses.readAll(orders, OrderBody.class).stream().anyMatch(OrderBody::blocked)) {
             session.err()

@@ -88,7 +88,8 @@ public final class ProvisionerCommand {
                         out.flush();
                     });
             boolean passed = lifecycle
-                    ? check.checkLifecycle(DurationText.parse(wait), Clock.systemUTC(), () -> Sleeper.sleep(POLL_INTERVAL))
+                    ? check.checkLifecycle(
+                            DurationText.parse(wait), Clock.systemUTC(), () -> Sleeper.sleep(POLL_INTERVAL))
                     : check.checkReadOnlyCall();
             out.println("Provisioner " + name + (passed ? " passed" : " failed")
                     + (passed && !lifecycle ? "; --lifecycle also tests provide, stop and retire" : ""));

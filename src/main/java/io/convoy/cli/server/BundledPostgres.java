@@ -37,7 +37,8 @@ public final class BundledPostgres implements AutoCloseable {
             home.ensureExists();
             PostgresLogin adminLogin = PostgresLogin.withNewPassword(PostgresLogin.SUPERUSER);
             writePasswordFile(adminLogin, home.postgresPasswordFile());
-            PostgresSupervisor supervisor = PostgresSupervisor.start(new PostgresLauncher(home, adminLogin, findFreePort()));
+            PostgresSupervisor supervisor =
+                    PostgresSupervisor.start(new PostgresLauncher(home, adminLogin, findFreePort()));
             return new BundledPostgres(supervisor, adminLogin, prepareConvoyRole(supervisor, adminLogin));
         } catch (IOException e) {
             throw new UncheckedIOException(
@@ -53,7 +54,8 @@ public final class BundledPostgres implements AutoCloseable {
         Files.writeString(file, adminLogin.toPgpassLine());
     }
 
-    private static PostgresLogin prepareConvoyRole(PostgresSupervisor supervisor, PostgresLogin adminLogin) throws IOException {
+    private static PostgresLogin prepareConvoyRole(PostgresSupervisor supervisor, PostgresLogin adminLogin)
+            throws IOException {
         try (Connection connection =
                 DriverManager.getConnection(supervisor.jdbcUrl(), adminLogin.user(), adminLogin.password())) {
             return ConvoyDatabaseRole.createOrUpdate(connection);

@@ -34,7 +34,8 @@ class DiskSpaceHealthCheck implements HealthCheck {
     }
 
     HealthCheckResponse buildResponse(long freeBytes) {
-        HealthCheckResponseBuilder response = HealthCheckResponse.named("Disk").status(freeBytes >= MIN_FREE_SPACE.bytes());
+        HealthCheckResponseBuilder response =
+                HealthCheckResponse.named("Disk").status(freeBytes >= MIN_FREE_SPACE.bytes());
         return response.withData("directory", home.toString())
                 .withData("free", new ByteSize(freeBytes).toString())
                 .build();

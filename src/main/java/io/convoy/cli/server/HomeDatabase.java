@@ -48,8 +48,7 @@ public final class HomeDatabase implements AutoCloseable {
                 ? Files.readString(home.postgresPasswordFile()).strip().replaceFirst(".*:", "")
                 : "";
         String url = "jdbc:postgresql://127.0.0.1:" + pidFile.get(PORT_LINE).strip() + "/postgres";
-        return new HomeDatabase(
-                DriverManager.getConnection(url, PostgresLogin.SUPERUSER, password), Optional.empty());
+        return new HomeDatabase(DriverManager.getConnection(url, PostgresLogin.SUPERUSER, password), Optional.empty());
     }
 
     /**

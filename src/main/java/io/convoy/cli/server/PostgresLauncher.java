@@ -16,7 +16,8 @@ record PostgresLauncher(ConvoyHome home, PostgresLogin adminLogin, int port) {
         PostgresBinaries binaries = PostgresBinaries.prepareDirectory(home.postgresBinariesDirectory());
         PostgresPasswordEnforcer passwordEnforcer = new PostgresPasswordEnforcer(binaries, adminLogin);
         // Without this property the library creates a directory in /tmp, regardless of the override below.
-        System.setProperty("ot.epg.working-dir", home.postgresBinariesDirectory().toString());
+        System.setProperty(
+                "ot.epg.working-dir", home.postgresBinariesDirectory().toString());
         return EmbeddedPostgres.builder()
                 .setPgBinaryResolver(binaries)
                 .setDataDirectory(home.databaseDirectory())

@@ -40,7 +40,8 @@ final class PostgresPasswordEnforcer {
         try {
             binaries.restrictToOwner();
             Files.writeString(dataDirectory.resolve("pg_hba.conf"), PG_HBA_CONF);
-            executeInSingleUserMode(dataDirectory, "alter role " + adminLogin.user() + " password '" + adminLogin.password() + "'\n");
+            executeInSingleUserMode(
+                    dataDirectory, "alter role " + adminLogin.user() + " password '" + adminLogin.password() + "'\n");
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL's password cannot be set in " + dataDirectory, e);
         } catch (InterruptedException e) {
@@ -49,7 +50,8 @@ final class PostgresPasswordEnforcer {
         }
     }
 
-    private void executeInSingleUserMode(Path dataDirectory, String statement) throws IOException, InterruptedException {
+    private void executeInSingleUserMode(Path dataDirectory, String statement)
+            throws IOException, InterruptedException {
         List<String> arguments = List.of(
                 "--single",
                 "-D",

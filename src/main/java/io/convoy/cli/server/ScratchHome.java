@@ -32,7 +32,8 @@ public final class ScratchHome implements AutoCloseable {
 
     /** Copies the files of a stopped database. */
     public void copyDatabaseFrom(ConvoyHome source) throws IOException {
-        FileUtils.copyDirectory(source.databaseDirectory().toFile(), home.databaseDirectory().toFile());
+        FileUtils.copyDirectory(
+                source.databaseDirectory().toFile(), home.databaseDirectory().toFile());
         PrivateDirectory.restrictToOwner(home.databaseDirectory());
         Files.deleteIfExists(home.databaseDirectory().resolve("postmaster.pid"));
     }

@@ -28,7 +28,8 @@ public final class StartFailure {
      */
     public static boolean isExplained(Throwable failure) {
         List<Throwable> causes = listCauses(failure);
-        return findDatabaseCause(causes).isPresent() || findExplainedCause(causes).isPresent();
+        return findDatabaseCause(causes).isPresent()
+                || findExplainedCause(causes).isPresent();
     }
 
     /** Returns the failure and its causes, innermost first. */

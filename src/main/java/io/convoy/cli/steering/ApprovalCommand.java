@@ -23,7 +23,8 @@ final class ApprovalCommand {
                             defaultValue = "latest")
                     String revision,
             @Mixin CommandSession session) {
-        session.client().delete("/clusters/" + UrlText.encode(cluster) + "/plans/" + UrlText.encode(revision) + "/approval");
+        session.client()
+                .delete("/clusters/" + UrlText.encode(cluster) + "/plans/" + UrlText.encode(revision) + "/approval");
         session.printActionResult(
                 cluster, "withdrawn", "Withdrawn: " + cluster + " will not start until one of its plans is approved");
         return 0;

@@ -3,8 +3,8 @@ package io.convoy.cli.steering;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.WatchOption;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,8 +65,8 @@ final class CalendarCommand {
             throw new IllegalStateException("There is no readable file " + file);
         }
         ConvoyClient client = session.client();
-        String path = CALENDARS_PATH + UrlText.encode(name) + "?as=" + UrlText.encode(as) + optionalQueryParameter("timeZone", timeZone)
-                + optionalQueryParameter("select", select);
+        String path = CALENDARS_PATH + UrlText.encode(name) + "?as=" + UrlText.encode(as)
+                + optionalQueryParameter("timeZone", timeZone) + optionalQueryParameter("select", select);
         client.postText(path, Files.readAllBytes(file), "text/calendar");
         JsonNode calendar = client.get(CALENDARS_PATH + UrlText.encode(name));
         session.printResult(

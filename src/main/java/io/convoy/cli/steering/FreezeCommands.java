@@ -3,13 +3,13 @@ package io.convoy.cli.steering;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.SchemaFreezeBody;
+import io.convoy.base.Plurals;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.TimestampFormatter;
-import io.convoy.base.Plurals;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,8 @@ final class FreezeCommands {
                 response,
                 COLUMNS,
                 List.of(
-                        "Frozen: the schema of " + cluster + ", until " + TimestampFormatter.formatToMinute(freeze.until()),
+                        "Frozen: the schema of " + cluster + ", until "
+                                + TimestampFormatter.formatToMinute(freeze.until()),
                         describeEnforcement(freeze)));
         return 0;
     }
@@ -75,8 +76,9 @@ final class FreezeCommands {
             @Mixin CommandSession session) {
         ConvoyClient client = session.client();
         client.delete(clusterPath(cluster) + "/schema-freeze");
-        ClusterStatusBody.SchemaChanges schemaChanges =
-                client.get(clusterPath(cluster) + "/status", ClusterStatusBody.class).schemaChanges();
+        ClusterStatusBody.SchemaChanges schemaChanges = client.get(
+                        clusterPath(cluster) + "/status", ClusterStatusBody.class)
+                .schemaChanges();
         session.printActionResult(
                 cluster,
                 "unfrozen",

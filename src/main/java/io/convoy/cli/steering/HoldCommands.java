@@ -2,13 +2,13 @@ package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.program.HoldView;
+import io.convoy.base.Plurals;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.TimestampFormatter;
-import io.convoy.base.Plurals;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -45,10 +45,13 @@ final class HoldCommands {
             @Mixin CommandSession session) {
         Map<String, String> request = new HashMap<>(Map.of("reason", reason));
         if (until != null) {
-            request.put("until", EndTimeParser.parse(until, Clock.systemUTC().instant()).toString());
+            request.put(
+                    "until",
+                    EndTimeParser.parse(until, Clock.systemUTC().instant()).toString());
         }
         JsonNode hold = session.client().put(holdPath(scope) + (allowEmpty ? "?allowEmpty=true" : ""), request);
-        session.printResult(hold, Listing.HOLDS.columns(), List.of(describeHold(ApiResponses.read(hold, HoldView.class))));
+        session.printResult(
+                hold, Listing.HOLDS.columns(), List.of(describeHold(ApiResponses.read(hold, HoldView.class))));
         return 0;
     }
 
@@ -58,7 +61,9 @@ final class HoldCommands {
     }
 
     @Command(name = "release", description = "End a hold.", mixinStandardHelpOptions = true)
-    static int release(@Parameters(paramLabel = "SCOPE", description = SCOPE_DESCRIPTION) String scope, @Mixin CommandSession session) {
+    static int release(
+            @Parameters(paramLabel = "SCOPE", description = SCOPE_DESCRIPTION) String scope,
+            @Mixin CommandSession session) {
         ConvoyClient client = session.client();
         String qualifiedScope = qualifyScope(scope);
         List<String> heldScopes = client.getItems("/holds", HoldView.class).stream()

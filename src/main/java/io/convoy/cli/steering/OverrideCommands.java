@@ -66,7 +66,8 @@ final class OverrideCommands {
             @Option(names = "--reason", required = true, description = REASON_DESCRIPTION) String reason,
             @Mixin CommandSession session) {
         JsonNode response = postRunAction(session, selection, "waivers", Map.of("reason", reason, "names", names));
-        return selection.reportOrFollow(session, response, "continues without " + String.join(", ", names), expectedFinalState(response));
+        return selection.reportOrFollow(
+                session, response, "continues without " + String.join(", ", names), expectedFinalState(response));
     }
 
     @Command(
@@ -86,7 +87,8 @@ final class OverrideCommands {
         return 0;
     }
 
-    private static JsonNode postRunAction(CommandSession session, RunSelectionOptions selection, String action, Map<String, ?> body) {
+    private static JsonNode postRunAction(
+            CommandSession session, RunSelectionOptions selection, String action, Map<String, ?> body) {
         ConvoyClient client = session.client();
         return client.post("/runs/" + selection.findRun(client).summary().id() + "/" + action, body);
     }

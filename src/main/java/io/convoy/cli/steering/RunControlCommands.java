@@ -5,8 +5,8 @@ import io.convoy.api.runs.RunDetail;
 import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.RunView;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.RunView;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,7 +22,8 @@ final class RunControlCommands {
     private static final String POINT_OF_NO_RETURN = "point-of-no-return";
 
     /** The kinds of step that wait for an operator's answer. */
-    private static final Set<String> ANSWERABLE_KINDS = Set.of("gate", POINT_OF_NO_RETURN, "await-writes", "leave-clients");
+    private static final Set<String> ANSWERABLE_KINDS =
+            Set.of("gate", POINT_OF_NO_RETURN, "await-writes", "leave-clients");
 
     @Command(
             name = "pause",
@@ -74,10 +75,10 @@ final class RunControlCommands {
 
     private static String findStepAwaitingAnswer(RunDetail run) {
         StepView step = RunView.findCurrentStep(run)
-                .filter(current ->
-                        ANSWERABLE_KINDS.contains(RunView.findActiveKind(current)) || RunView.awaitsConfirmation(current))
-                .orElseThrow(() -> new IllegalStateException(
-                        RunView.describeState(run.summary()) + ": no step waits for an answer now. " + describeUpcomingGates(run)));
+                .filter(current -> ANSWERABLE_KINDS.contains(RunView.findActiveKind(current))
+                        || RunView.awaitsConfirmation(current))
+                .orElseThrow(() -> new IllegalStateException(RunView.describeState(run.summary())
+                        + ": no step waits for an answer now. " + describeUpcomingGates(run)));
         if (step.kind().equals(POINT_OF_NO_RETURN)) {
             throw new IllegalStateException(
                     "No rollback is possible after this step. To say yes, name it: ./convoy answer "
@@ -89,7 +90,8 @@ final class RunControlCommands {
     /** Returns a message that lists the pending gates, which can be answered in advance. */
     private static String describeUpcomingGates(RunDetail run) {
         String steps = run.steps().stream()
-                .filter(step -> ANSWERABLE_KINDS.contains(step.kind()) && step.status().equals("PENDING"))
+                .filter(step ->
+                        ANSWERABLE_KINDS.contains(step.kind()) && step.status().equals("PENDING"))
                 .map(StepView::id)
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()

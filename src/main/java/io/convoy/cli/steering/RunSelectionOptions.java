@@ -6,9 +6,9 @@ import io.convoy.api.runs.RunSummary;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.Column;
+import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.RunFollower;
 import io.convoy.cli.output.RunView;
-import io.convoy.cli.output.CommandSession;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -51,7 +51,9 @@ final class RunSelectionOptions {
         String cluster = summary.cluster();
         if (!wait) {
             session.printResult(
-                    response, COLUMNS, List.of(cluster + " " + message + "; ./convoy watch " + cluster + " follows it"));
+                    response,
+                    COLUMNS,
+                    List.of(cluster + " " + message + "; ./convoy watch " + cluster + " follows it"));
             return 0;
         }
         return followRun(session, summary, expectedState);

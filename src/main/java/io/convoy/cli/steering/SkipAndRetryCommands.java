@@ -3,8 +3,8 @@ package io.convoy.cli.steering;
 import io.convoy.api.runs.RunSummary;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
-import io.convoy.cli.output.RunView;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.RunView;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -25,7 +25,8 @@ final class SkipAndRetryCommands {
             @Option(names = "--reason", description = "The reason.", defaultValue = "no reason given") String reason,
             @Mixin CommandSession session) {
         session.client().post("/clusters/" + UrlText.encode(cluster) + "/skip", Map.of("reason", reason));
-        session.printActionResult(cluster, "skipped", cluster + " is skipped; ./convoy retry " + cluster + " includes it again");
+        session.printActionResult(
+                cluster, "skipped", cluster + " is skipped; ./convoy retry " + cluster + " includes it again");
         return 0;
     }
 

@@ -28,7 +28,8 @@ final class TodayCommand implements Callable<Integer> {
                             ? ""
                             : item.path("heldUp").asText()),
             Column.fromPointer("why", "/why"),
-            Column.computed("since", item -> TimestampFormatter.formatToMinute(item.path("since"))).wideOnly(),
+            Column.computed("since", item -> TimestampFormatter.formatToMinute(item.path("since")))
+                    .wideOnly(),
             Column.fromPointer("command", "/command"));
 
     @Mixin
@@ -39,8 +40,9 @@ final class TodayCommand implements Callable<Integer> {
         JsonNode response = session.client().get("/today");
         AgendaBody agenda = ApiResponses.read(response, AgendaBody.class);
         Standings counts = agenda.standings();
-        session.printMessages(List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
-                + " are moving, " + counts.trouble() + " in trouble, " + counts.waiting() + " waiting"));
+        session.printMessages(
+                List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
+                        + " are moving, " + counts.trouble() + " in trouble, " + counts.waiting() + " waiting"));
         session.printList(response.path("items"), COLUMNS);
         agenda.items().forEach(item -> session.printMessages(formatInstructions(item)));
         return 0;

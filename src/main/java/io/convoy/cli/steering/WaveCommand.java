@@ -6,8 +6,8 @@ import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
-import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.TimestampFormatter;
 import io.convoy.cli.output.WatchOption;
 import io.convoy.program.decide.WaveState;
@@ -54,7 +54,8 @@ final class WaveCommand implements Callable<Integer> {
             Column.fromPointer("cluster", "/cluster"),
             Column.fromPointer("progress", "/progress"),
             Column.fromPointer("waits for", "/waitsFor/reason"),
-            Column.computed("until", cluster -> TimestampFormatter.formatToMinute(cluster.at("/waitsFor/expectedRelease"))));
+            Column.computed(
+                    "until", cluster -> TimestampFormatter.formatToMinute(cluster.at("/waitsFor/expectedRelease"))));
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
@@ -94,7 +95,8 @@ final class WaveCommand implements Callable<Integer> {
             JsonNode response = fetchWaveSummary(client);
             WaveSummary wave = ApiResponses.read(response, WaveSummary.class);
             if (!wait || !isInProgress(wave)) {
-                session.printResult(response, Listing.WAVES.columns(), describeWave(wave).toList());
+                session.printResult(
+                        response, Listing.WAVES.columns(), describeWave(wave).toList());
                 return !wait || isFullyMigrated(wave.counts()) ? 0 : 1;
             }
             Sleeper.sleep(POLL_INTERVAL);
@@ -105,7 +107,8 @@ final class WaveCommand implements Callable<Integer> {
         return client.get(Listing.WAVES.path())
                 .path("items")
                 .valueStream()
-                .filter(wave -> ApiResponses.read(wave, WaveSummary.class).name().equals(name))
+                .filter(wave ->
+                        ApiResponses.read(wave, WaveSummary.class).name().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new IllegalStateException("Wave " + name + " was removed from the program meanwhile"));
@@ -113,7 +116,8 @@ final class WaveCommand implements Callable<Integer> {
 
     private void printList(ConvoyClient client, String path) {
         if (name.isBlank()) {
-            watchOption.printList(session, () -> client.get(Listing.WAVES.path()).path("items"), Listing.WAVES.columns());
+            watchOption.printList(
+                    session, () -> client.get(Listing.WAVES.path()).path("items"), Listing.WAVES.columns());
         } else {
             watchOption.printList(session, () -> client.get(path).path("clusters"), CLUSTER_COLUMNS);
         }

@@ -58,7 +58,8 @@ public class AdmissionLocks {
                 Statement statement = connection.createStatement()) {
             statement.execute("select " + function + "(" + key + ")");
         } catch (SQLException e) {
-            throw new IllegalStateException("The advisory lock that serialises holds with the start of steps could not be acquired", e);
+            throw new IllegalStateException(
+                    "The advisory lock that serialises holds with the start of steps could not be acquired", e);
         }
     }
 }

@@ -36,13 +36,20 @@ record ClaimContext(
     Attempt currentOrNextAttempt(long epoch, Instant now) {
         return upcomingStep.begun()
                 ? previousAttempts.get(previousAttempts.size() - 1).withEpoch(epoch)
-                : Attempt.begin(upcomingStep.planned().id(), upcomingStep.direction(), previousAttempts.size() + 1, epoch, now)
+                : Attempt.begin(
+                                upcomingStep.planned().id(),
+                                upcomingStep.direction(),
+                                previousAttempts.size() + 1,
+                                epoch,
+                                now)
                         .inheritFailureCounters(previousAttempts);
     }
 
     /** Returns whether nothing has been attempted in this run yet. */
     boolean isFirstAttemptOfRun() {
-        return previousAttempts.isEmpty() && !upcomingStep.isWayBack() && plan.steps().indexOf(upcomingStep.planned()) == 0;
+        return previousAttempts.isEmpty()
+                && !upcomingStep.isWayBack()
+                && plan.steps().indexOf(upcomingStep.planned()) == 0;
     }
 
     boolean needsUndo() {

@@ -32,7 +32,8 @@ final class ClaimContextReader {
      * unless an operator has requested a pause or rollback ({@code hasRequest}).
      */
     Optional<ClaimContext> read(Run run, boolean hasRequest, Instant now) {
-        return (hasRequest ? plans.findReadablePlan(run) : findReadablePlan(run)).map(plan -> buildContext(run, plan, now));
+        return (hasRequest ? plans.findReadablePlan(run) : findReadablePlan(run))
+                .map(plan -> buildContext(run, plan, now));
     }
 
     private Optional<ChangePlan> findReadablePlan(Run run) {
@@ -53,9 +54,16 @@ final class ClaimContextReader {
         List<Attempt> forward = state.direction() == Direction.FORWARD
                 ? previousAttempts
                 : store.listAttempts(run.id(), plannedStep.id(), Direction.FORWARD);
-        boolean inProgress = !previousAttempts.isEmpty() && previousAttempts.get(previousAttempts.size() - 1).isOpen();
-        UpcomingStep upcomingStep = new UpcomingStep(plannedStep, state.direction(), inProgress, policies.estimateP90(plannedStep.expected()));
+        boolean inProgress = !previousAttempts.isEmpty()
+                && previousAttempts.get(previousAttempts.size() - 1).isOpen();
+        UpcomingStep upcomingStep = new UpcomingStep(
+                plannedStep, state.direction(), inProgress, policies.estimateP90(plannedStep.expected()));
         return new ClaimContext(
-                plan, upcomingStep, previousAttempts, !forward.isEmpty(), store.findUnreportedDrift(run.id()), policies.findWithholdReason(run, upcomingStep, now));
+                plan,
+                upcomingStep,
+                previousAttempts,
+                !forward.isEmpty(),
+                store.findUnreportedDrift(run.id()),
+                policies.findWithholdReason(run, upcomingStep, now));
     }
 }

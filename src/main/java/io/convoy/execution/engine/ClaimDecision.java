@@ -66,7 +66,8 @@ sealed interface ClaimDecision {
         if (!run.state().isDriven()) {
             return new Suspend();
         }
-        return context.map(claimContext -> decideNextAction(state, claimContext, now)).orElseGet(() -> withhold(state, UNREADABLE_PLAN_REASON, now));
+        return context.map(claimContext -> decideNextAction(state, claimContext, now))
+                .orElseGet(() -> withhold(state, UNREADABLE_PLAN_REASON, now));
     }
 
     private static ClaimDecision applyRequest(Active state, RunRequest request, Optional<ClaimContext> context) {
@@ -81,14 +82,18 @@ sealed interface ClaimDecision {
     }
 
     private static ClaimDecision decideNextAction(Active state, ClaimContext claimContext, Instant now) {
-        if (!claimContext.unreportedDrift().isEmpty() && !claimContext.upcomingStep().isInItsMidst()) {
-            return new ReportDrift(claimContext.unreportedDrift(), state.needsAttention(Difference.describeDrift(claimContext.unreportedDrift())));
+        if (!claimContext.unreportedDrift().isEmpty()
+                && !claimContext.upcomingStep().isInItsMidst()) {
+            return new ReportDrift(
+                    claimContext.unreportedDrift(),
+                    state.needsAttention(Difference.describeDrift(claimContext.unreportedDrift())));
         }
         if (claimContext.withholdReason().isPresent()) {
             return withhold(state, claimContext.withholdReason().get(), now);
         }
         if (claimContext.upcomingStep().isWayBack() && !claimContext.needsUndo()) {
-            return new ChangeState(state.stepCompleted(claimContext.plan().steps().size()), Actor.CONVOY);
+            return new ChangeState(
+                    state.stepCompleted(claimContext.plan().steps().size()), Actor.CONVOY);
         }
         return new CallHandler(claimContext);
     }

@@ -4,8 +4,8 @@ import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.notes.Leftover.Kind;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Attempt;
-import io.convoy.execution.run.RollbackPolicy;
 import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RollbackPolicy;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.plan.model.CassandraStep;
@@ -41,8 +41,8 @@ final class LeftoverFinder {
         boolean isBegun = attempts.stream().anyMatch(attempt -> attempt.step().equals(current.id()));
         boolean isForward = position.direction() == Direction.FORWARD;
         List<Leftover> leftovers = new ArrayList<>();
-        unprovenLosses.forEach(
-                loss -> leftovers.add(createLeftover(Kind.UNPROVEN, current, "Do not delete " + loss.name() + ": " + loss.detail())));
+        unprovenLosses.forEach(loss -> leftovers.add(
+                createLeftover(Kind.UNPROVEN, current, "Do not delete " + loss.name() + ": " + loss.detail())));
         leftovers.addAll(listProvisionedNodes(steps.subList(0, position.step() + (isBegun ? 1 : 0)), position));
         if (isBegun) {
             leftovers.add(createLeftover(

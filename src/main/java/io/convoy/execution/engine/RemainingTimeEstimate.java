@@ -18,7 +18,8 @@ final class RemainingTimeEstimate {
                 .flatMapToDouble(progress -> progress.fraction().stream())
                 .findFirst()
                 .orElse(0);
-        if (fractionDone <= 0 || StallDetector.findStallDuration(plannedStep, attempt, now).isPresent()) {
+        if (fractionDone <= 0
+                || StallDetector.findStallDuration(plannedStep, attempt, now).isPresent()) {
             return Optional.empty();
         }
         long elapsedSeconds = Duration.between(attempt.startedAt(), now).toSeconds();

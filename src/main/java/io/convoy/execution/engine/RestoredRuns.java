@@ -29,7 +29,8 @@ public class RestoredRuns {
         for (Run run : runs) {
             // A rollback that was requested before the backup would otherwise begin without being asked for again.
             store.takeRequest(run.id());
-            commands.changeState(run, ClaimDecision.activeState(run).needsAttention(describe(run, backupTime)), Actor.CONVOY);
+            commands.changeState(
+                    run, ClaimDecision.activeState(run).needsAttention(describe(run, backupTime)), Actor.CONVOY);
         }
         return runs.size();
     }

@@ -9,9 +9,9 @@ import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -58,15 +58,17 @@ public class RunAbandonment {
         JsonNotes notes = noteStore.open(id);
         List<Leftover> leftovers = plans.findReadablePlan(run)
                 .map(plan -> Position.of(run, plan))
-                .map(position -> LeftoverFinder.listLeftovers(position, attempts, guards.listUnprovenLosses(position, notes)))
+                .map(position ->
+                        LeftoverFinder.listLeftovers(position, attempts, guards.listUnprovenLosses(position, notes)))
                 .orElseGet(() -> LeftoverFinder.listWithoutPlan(attempts));
         Leftover.saveAll(notes, leftovers);
         noteStore.save(id, notes);
         attempts.stream()
                 .filter(Attempt::isOpen)
-                .forEach(attempt ->
-                        store.saveAttempt(id, attempt.withResult(Attempt.Result.FAILED, List.of("Interrupted"), clock.instant())));
-        return commands.abandon(run, reason, leftovers.stream().map(Leftover::text).toList(), actor);
+                .forEach(attempt -> store.saveAttempt(
+                        id, attempt.withResult(Attempt.Result.FAILED, List.of("Interrupted"), clock.instant())));
+        return commands.abandon(
+                run, reason, leftovers.stream().map(Leftover::text).toList(), actor);
     }
 
     /** Lists what the run has left behind. The list is empty unless the run was abandoned. */

@@ -86,13 +86,16 @@ public class RunCommands {
     /** Records an operator's decision about the current step, and continues the run if it is stopped. */
     Run recordDecision(Run run, String action, Map<String, ?> details, Actor actor) {
         policies.recordAudit(actor, action, run, details);
-        return run.state() instanceof RunState.Active state && !state.isDriven() ? continueRun(run, state.resume(), "", actor) : run;
+        return run.state() instanceof RunState.Active state && !state.isDriven()
+                ? continueRun(run, state.resume(), "", actor)
+                : run;
     }
 
     /** Ends the run immediately. The outcome of a poll that is in progress is rejected because of its stale epoch. */
     Run abandon(Run run, String reason, List<String> leftovers, Actor actor) {
         triggers.remove(run.id());
-        Run abandonedRun = store.writeState(run, new RunState.Abandoned("Abandoned by " + actor + ": " + reason), clock.instant());
+        Run abandonedRun =
+                store.writeState(run, new RunState.Abandoned("Abandoned by " + actor + ": " + reason), clock.instant());
         policies.recordAudit(actor, "run.abandoned", run, Map.of("reason", reason, "left", leftovers));
         return abandonedRun;
     }

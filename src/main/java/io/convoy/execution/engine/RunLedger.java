@@ -10,10 +10,10 @@ import io.convoy.execution.run.RunRequest;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.UpcomingStep;
 import io.convoy.execution.store.ConfirmationStore;
-import io.convoy.execution.store.RunPlanSource;
-import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.execution.triggers.RunTriggers;
@@ -62,8 +62,9 @@ public class RunLedger {
         Run run = store.findRun(trigger.run()).orElseThrow();
         Optional<RunRequest> request = store.takeRequest(run.id());
         boolean shouldProceed = request.isPresent() || run.state().isDriven();
-        Optional<ClaimContext> context =
-                shouldProceed && !run.state().isFinal() ? contextReader.read(run, request.isPresent(), now) : Optional.empty();
+        Optional<ClaimContext> context = shouldProceed && !run.state().isFinal()
+                ? contextReader.read(run, request.isPresent(), now)
+                : Optional.empty();
         return applyDecision(ClaimDecision.decide(run, request, context, now), run, now);
     }
 
@@ -107,14 +108,22 @@ public class RunLedger {
         if (!upcomingStep.begun()) {
             policies.recordAudit(Actor.CONVOY, "step.begun", run, stepBegunDetails(upcomingStep, attempt));
         }
-        Optional<String> confirmation =
-                confirmations.findComment(new ConfirmationStore.GateId(run.id(), plannedStep.id(), upcomingStep.direction()));
+        Optional<String> confirmation = confirmations.findComment(
+                new ConfirmationStore.GateId(run.id(), plannedStep.id(), upcomingStep.direction()));
         JsonStepMemory memory = store.loadMemory(run.id(), plannedStep.id(), upcomingStep.direction());
         JsonNotes runNotes = noteStore.open(run.id());
-        Optional<StepOverride> override =
-                StepOverride.find(runNotes, plannedStep.id(), upcomingStep.direction().name());
+        Optional<StepOverride> override = StepOverride.find(
+                runNotes, plannedStep.id(), upcomingStep.direction().name());
         return new ClaimedStep(
-                claimedRun, context.plan(), plannedStep, upcomingStep.direction(), attempt, memory, runNotes, confirmation, override);
+                claimedRun,
+                context.plan(),
+                plannedStep,
+                upcomingStep.direction(),
+                attempt,
+                memory,
+                runNotes,
+                confirmation,
+                override);
     }
 
     private static Map<String, ?> stepBegunDetails(UpcomingStep upcomingStep, Attempt attempt) {
@@ -160,7 +169,8 @@ public class RunLedger {
                 ? Optional.empty()
                 : claimedStep.memory().currentJson();
         if (!memoryJson.equals(claimedStep.memory().initialJson())) {
-            store.saveMemory(claimedStep.run().id(), claimedStep.plannedStep().id(), claimedStep.direction(), memoryJson);
+            store.saveMemory(
+                    claimedStep.run().id(), claimedStep.plannedStep().id(), claimedStep.direction(), memoryJson);
         }
     }
 
@@ -179,6 +189,7 @@ public class RunLedger {
     private void changeState(Run run, RunState nextState, Actor actor, Instant now) {
         scheduleNextPoll(run.id(), nextState, now);
         store.writeState(run, nextState, now);
-        policies.recordAudit(actor, "run." + nextState.word().toLowerCase(java.util.Locale.ROOT), run, nextState.reason());
+        policies.recordAudit(
+                actor, "run." + nextState.word().toLowerCase(java.util.Locale.ROOT), run, nextState.reason());
     }
 }

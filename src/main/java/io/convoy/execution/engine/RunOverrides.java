@@ -18,9 +18,9 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Active;
-import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.Step;
@@ -82,7 +82,9 @@ public class RunOverrides {
         JsonNotes notes = noteStore.open(id);
         OverrideRequirement requirement = findRequirement(position, notes);
         requireLossesNamed(run, step, requirement.losses(), acceptedLosses);
-        requirement.losses().forEach(loss -> Waiver.save(notes, new Waiver(loss, reason, actor.name(), clock.instant())));
+        requirement
+                .losses()
+                .forEach(loss -> Waiver.save(notes, new Waiver(loss, reason, actor.name(), clock.instant())));
         if (!requirement.liftsGuard()) {
             new StepOverride(reason, actor.name(), false)
                     .save(notes, step, position.direction().name());
@@ -106,11 +108,12 @@ public class RunOverrides {
                 .sorted()
                 .toList();
         if (!unknownNames.isEmpty()) {
-            throw Refusal.conflict("Step " + currentStepId(position) + " has no objection that can be waived by the name "
-                    + String.join(", ", unknownNames) + ". "
-                    + (waivable.isEmpty()
-                            ? "To waive in advance, use target.waivers in the inventory"
-                            : "It objects to " + String.join(", ", namesOf(waivable))));
+            throw Refusal.conflict(
+                    "Step " + currentStepId(position) + " has no objection that can be waived by the name "
+                            + String.join(", ", unknownNames) + ". "
+                            + (waivable.isEmpty()
+                                    ? "To waive in advance, use target.waivers in the inventory"
+                                    : "It objects to " + String.join(", ", namesOf(waivable))));
         }
         List<StepObjection> waived = waivable.stream()
                 .filter(objection -> names.contains(objection.name()))
@@ -137,7 +140,8 @@ public class RunOverrides {
         Step step = position.findCurrentStep().orElseThrow();
         List<StepObjection> guardedLosses = guards.listUnacceptedLosses(step, position, notes);
         return guardedLosses.isEmpty()
-                ? new OverrideRequirement(UnrepeatedChecks.findRisk(step).stream().toList(), false)
+                ? new OverrideRequirement(
+                        UnrepeatedChecks.findRisk(step).stream().toList(), false)
                 : new OverrideRequirement(guardedLosses, true);
     }
 
@@ -162,7 +166,8 @@ public class RunOverrides {
     }
 
     private static void requireOverridable(Run run, Position position, StepId step) {
-        if (position.plan().steps().stream().noneMatch(plannedStep -> plannedStep.id().equals(step))) {
+        if (position.plan().steps().stream()
+                .noneMatch(plannedStep -> plannedStep.id().equals(step))) {
             throw Refusal.notFound("Run " + run.id() + " has no step " + step);
         }
         if (!currentStepId(position).equals(step)) {
@@ -176,7 +181,8 @@ public class RunOverrides {
         }
     }
 
-    private static void requireLossesNamed(Run run, StepId step, List<StepObjection> losses, Set<String> acceptedLosses) {
+    private static void requireLossesNamed(
+            Run run, StepId step, List<StepObjection> losses, Set<String> acceptedLosses) {
         if (namesOf(losses).equals(acceptedLosses)) {
             return;
         }

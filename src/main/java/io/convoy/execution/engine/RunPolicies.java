@@ -83,10 +83,17 @@ public class RunPolicies {
      * Accepts all drift reported so far. An operator who continues a run thereby accepts the cluster's reported state.
      */
     void acceptReportedDrift(Run run, Actor actor) {
-        driftStore.findDriftState(run.id()).filter(driftState -> !driftState.reported().isEmpty()).ifPresent(driftState -> {
-            driftStore.saveAcceptedDrift(run.id(), driftState.acceptedAndReported());
-            recordAudit(actor, "cluster.change-accepted", run, Map.of("differences", describeAll(driftState.reported())));
-        });
+        driftStore
+                .findDriftState(run.id())
+                .filter(driftState -> !driftState.reported().isEmpty())
+                .ifPresent(driftState -> {
+                    driftStore.saveAcceptedDrift(run.id(), driftState.acceptedAndReported());
+                    recordAudit(
+                            actor,
+                            "cluster.change-accepted",
+                            run,
+                            Map.of("differences", describeAll(driftState.reported())));
+                });
     }
 
     private static List<String> describeAll(List<Difference> differences) {

@@ -37,7 +37,8 @@ public class RunService {
     private final RunCommands commands;
     private final Clock clock;
 
-    public RunService(RunStore store, ConfirmationStore confirmations, RunPlanSource plans, RunCommands commands, Clock clock) {
+    public RunService(
+            RunStore store, ConfirmationStore confirmations, RunPlanSource plans, RunCommands commands, Clock clock) {
         this.store = store;
         this.confirmations = confirmations;
         this.plans = plans;
@@ -94,13 +95,16 @@ public class RunService {
             return false;
         }
         // A run with an unreadable plan counts as past that point, so that a limit is never exceeded.
-        return plans.findReadablePlan(run).map(plan -> hasPassedPointOfNoReturn(run, plan, state)).orElse(true);
+        return plans.findReadablePlan(run)
+                .map(plan -> hasPassedPointOfNoReturn(run, plan, state))
+                .orElse(true);
     }
 
     private boolean hasPassedPointOfNoReturn(Run run, ChangePlan plan, Active state) {
         return plan.pointOfNoReturn()
                 .filter(pointOfNoReturn -> !RollbackPolicy.canRollBack(plan, state)
-                        || !store.listAttempts(run.id(), pointOfNoReturn, Direction.FORWARD).isEmpty())
+                        || !store.listAttempts(run.id(), pointOfNoReturn, Direction.FORWARD)
+                                .isEmpty())
                 .isPresent();
     }
 
@@ -109,7 +113,8 @@ public class RunService {
     public boolean isAwaitingAnswer(Run run) {
         return run.state() instanceof Active state
                 && plans.findReadablePlan(run)
-                        .flatMap(plan -> state.direction().selectStep(plan.steps().get(state.step())))
+                        .flatMap(plan ->
+                                state.direction().selectStep(plan.steps().get(state.step())))
                         .filter(Step::waitsForOperator)
                         .isPresent();
     }
@@ -152,7 +157,8 @@ public class RunService {
     @Transactional
     public List<RunReport.StepReport> listSteps(Run run) {
         return plans.findReadablePlan(run)
-                .map(plan -> RunReport.of(run, plan, store.listAttempts(run.id())).steps())
+                .map(plan ->
+                        RunReport.of(run, plan, store.listAttempts(run.id())).steps())
                 .orElse(List.of());
     }
 
@@ -172,7 +178,8 @@ public class RunService {
     public Run pause(RunId id, String reason, Actor actor) {
         Run run = requireRun(id);
         if (run.state() instanceof RunState.NeedsAttention state) {
-            return commands.changeState(run, state.paused("Paused by " + actor + (reason.isEmpty() ? "" : ": " + reason)), actor);
+            return commands.changeState(
+                    run, state.paused("Paused by " + actor + (reason.isEmpty() ? "" : ": " + reason)), actor);
         }
         if (run.state().isDriven()) {
             commands.submitRequest(run, new RunRequest(RunRequest.Kind.PAUSE, actor), reason);
@@ -237,7 +244,8 @@ public class RunService {
         Run run = requireRun(id);
         requireNotFinal(run, "confirmed");
         Direction direction = run.state().currentDirection();
-        Optional<Step> answerableStep = direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
+        Optional<Step> answerableStep =
+                direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
         // A deletion cannot be confirmed in advance, only while the step asks for it.
         boolean awaitsConfirmation = findRequest(run, step, direction)
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)

@@ -7,9 +7,9 @@ import io.convoy.execution.guard.StepPrecondition;
 import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.execution.run.StaleEpochException;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
@@ -114,7 +114,10 @@ public class Runner {
 
     private static Outcome applyOverride(StepOverride override, ClaimedStep claimedStep) {
         new StepOverride(override.reason(), override.by(), true)
-                .save(claimedStep.notes(), claimedStep.plannedStep().id(), claimedStep.direction().name());
+                .save(
+                        claimedStep.notes(),
+                        claimedStep.plannedStep().id(),
+                        claimedStep.direction().name());
         return Outcome.done(
                 "Marked as done by hand by " + override.by() + ", and not checked by Convoy: " + override.reason());
     }

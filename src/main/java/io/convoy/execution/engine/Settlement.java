@@ -4,13 +4,13 @@ import io.convoy.base.Digest;
 import io.convoy.base.DurationText;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Attempt.Result;
+import io.convoy.execution.run.FailureCounters;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.RetryPolicy;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Active;
-import io.convoy.execution.run.FailureCounters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,10 +35,17 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
         if (outcome instanceof Outcome.Blocked blocked) {
             OperatorRequest correction = new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of());
             return awaitOperator(
-                    claimedStep, Progress.unmeasured(blocked.reason()).withRequest(correction), blocked.checkAgainAfter(), now);
+                    claimedStep,
+                    Progress.unmeasured(blocked.reason()).withRequest(correction),
+                    blocked.checkAgainAfter(),
+                    now);
         }
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
-            return awaitOperator(claimedStep, needsOperator.progress().withRequest(needsOperator.request()), needsOperator.checkAgainAfter(), now);
+            return awaitOperator(
+                    claimedStep,
+                    needsOperator.progress().withRequest(needsOperator.request()),
+                    needsOperator.checkAgainAfter(),
+                    now);
         }
         if (outcome instanceof Outcome.PollFailed pollFailure) {
             return settlePollFailure(claimedStep, pollFailure.reason(), policy, now);
@@ -56,7 +63,8 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     private static Settlement settleDone(ClaimedStep claimedStep, Outcome.Done done, Instant now) {
-        RunState nextState = activeState(claimedStep).stepCompleted(claimedStep.plan().steps().size());
+        RunState nextState = activeState(claimedStep)
+                .stepCompleted(claimedStep.plan().steps().size());
         Attempt attempt = claimedStep.attempt().withResult(Result.DONE, done.evidence(), now);
         String action = claimedStep.direction() == RunState.Direction.FORWARD ? "step.done" : "step.undone";
         return new Settlement(nextState, attempt, Optional.of(nextState.isFinal() ? action + ".last" : action));
@@ -66,50 +74,66 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
         Attempt attempt = claimedStep.attempt().withProgress(waiting.progress(), now);
         Duration elapsed = Duration.between(attempt.setbacks().timeLimitStart(attempt.startedAt()), now);
         boolean isOverdue = elapsed.compareTo(claimedStep.plannedStep().limit()) > 0;
-        Optional<Duration> remaining = isOverdue ? RemainingTimeEstimate.estimate(claimedStep.plannedStep(), attempt, now) : Optional.empty();
+        Optional<Duration> remaining =
+                isOverdue ? RemainingTimeEstimate.estimate(claimedStep.plannedStep(), attempt, now) : Optional.empty();
         if (isOverdue && remaining.isEmpty()) {
-            String reason = "Step " + claimedStep.plannedStep().id() + " has taken " + DurationText.format(elapsed) + "; its limit is "
-                    + DurationText.format(claimedStep.plannedStep().limit()) + ". The operation continues on the cluster. Last seen: "
+            String reason = "Step " + claimedStep.plannedStep().id() + " has taken " + DurationText.format(elapsed)
+                    + "; its limit is "
+                    + DurationText.format(claimedStep.plannedStep().limit())
+                    + ". The operation continues on the cluster. Last seen: "
                     + waiting.progress().detail() + ". Retry to keep watching, or roll back";
-            Attempt failedAttempt = attempt.withFailureCounters(FailureCounters.NONE).withResult(Result.FAILED, List.of(reason), now);
-            return new Settlement(activeState(claimedStep).needsAttention(reason), failedAttempt, Optional.of("step.limit"));
+            Attempt failedAttempt =
+                    attempt.withFailureCounters(FailureCounters.NONE).withResult(Result.FAILED, List.of(reason), now);
+            return new Settlement(
+                    activeState(claimedStep).needsAttention(reason), failedAttempt, Optional.of("step.limit"));
         }
         Instant nextPollAt = now.plus(waiting.checkAgainAfter());
         String detail = waiting.progress().detail()
-                + remaining.map(remainingTime -> "; " + RemainingTimeEstimate.describe(remainingTime)).orElse("");
+                + remaining
+                        .map(remainingTime -> "; " + RemainingTimeEstimate.describe(remainingTime))
+                        .orElse("");
         return StallDetector.findStallDuration(claimedStep.plannedStep(), attempt, now)
                 .map(stalledFor -> settleStalled(claimedStep, attempt, nextPollAt, detail, stalledFor))
-                .orElseGet(() -> new Settlement(activeState(claimedStep).waits(nextPollAt, detail), attempt, Optional.empty()));
+                .orElseGet(() ->
+                        new Settlement(activeState(claimedStep).waits(nextPollAt, detail), attempt, Optional.empty()));
     }
 
     /** Keeps polling a stalled step, and reports the stall only once. */
-    private static Settlement settleStalled(ClaimedStep claimedStep, Attempt attempt, Instant nextPollAt, String detail, Duration stalledFor) {
-        String reason = "No progress for " + DurationText.format(stalledFor.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
+    private static Settlement settleStalled(
+            ClaimedStep claimedStep, Attempt attempt, Instant nextPollAt, String detail, Duration stalledFor) {
+        String reason =
+                "No progress for " + DurationText.format(stalledFor.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
         Optional<String> auditAction = attempt.stalled() ? Optional.empty() : Optional.of("step.stalled");
         return new Settlement(activeState(claimedStep).waits(nextPollAt, reason), attempt.markStalled(), auditAction);
     }
 
-    private static Settlement settlePollFailure(ClaimedStep claimedStep, String reason, RetryPolicy policy, Instant now) {
+    private static Settlement settlePollFailure(
+            ClaimedStep claimedStep, String reason, RetryPolicy policy, Instant now) {
         FailureCounters failureCounters = claimedStep.attempt().setbacks().withFailedPoll();
         return policy.delayAfter(failureCounters.looks())
                 .map(delay -> new Settlement(
-                        activeState(claimedStep).waits(now.plus(delay), reason + describeRetry(delay, failureCounters.looks(), policy)),
+                        activeState(claimedStep)
+                                .waits(now.plus(delay), reason + describeRetry(delay, failureCounters.looks(), policy)),
                         claimedStep.attempt().withFailureCounters(failureCounters),
                         Optional.empty()))
                 .orElseGet(() -> giveUp(claimedStep, reason, now));
     }
 
-    private static Settlement settleFailure(ClaimedStep claimedStep, Outcome.Failed failed, RetryPolicy policy, Instant now) {
+    private static Settlement settleFailure(
+            ClaimedStep claimedStep, Outcome.Failed failed, RetryPolicy policy, Instant now) {
         Attempt attempt = claimedStep.attempt();
-        FailureCounters failureCounters = attempt.setbacks().withFailedAttempt(progressFraction(attempt), memoryDigest(claimedStep), attempt.startedAt());
+        FailureCounters failureCounters = attempt.setbacks()
+                .withFailedAttempt(progressFraction(attempt), memoryDigest(claimedStep), attempt.startedAt());
         boolean mayRetry = failed.retryable() && hasTimeLeft(claimedStep, failureCounters, now);
         Optional<Duration> backoff = mayRetry ? policy.delayAfter(failureCounters.attempts()) : Optional.empty();
         return backoff.map(delay -> new Settlement(
-                        activeState(claimedStep).waits(
+                        activeState(claimedStep)
+                                .waits(
                                         now.plus(delay),
                                         "Attempt " + attempt.number() + " failed: " + failed.reason()
                                                 + describeRetry(delay, failureCounters.attempts(), policy)),
-                        attempt.withFailureCounters(failureCounters).withResult(Result.FAILED, List.of(failed.reason()), now),
+                        attempt.withFailureCounters(failureCounters)
+                                .withResult(Result.FAILED, List.of(failed.reason()), now),
                         Optional.of("step.failed")))
                 .orElseGet(() -> giveUp(claimedStep, failed.reason(), now));
     }
@@ -121,7 +145,9 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     private static boolean hasTimeLeft(ClaimedStep claimedStep, FailureCounters failureCounters, Instant now) {
         Instant startedAt = failureCounters.timeLimitStart(claimedStep.attempt().startedAt());
         return failureCounters.furthest().isPresent()
-                || Duration.between(startedAt, now).compareTo(claimedStep.plannedStep().limit()) <= 0;
+                || Duration.between(startedAt, now)
+                                .compareTo(claimedStep.plannedStep().limit())
+                        <= 0;
     }
 
     /**
@@ -129,7 +155,10 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
      * of attempts.
      */
     private static Settlement giveUp(ClaimedStep claimedStep, String reason, Instant now) {
-        Attempt attempt = claimedStep.attempt().withFailureCounters(FailureCounters.NONE).withResult(Result.FAILED, List.of(reason), now);
+        Attempt attempt = claimedStep
+                .attempt()
+                .withFailureCounters(FailureCounters.NONE)
+                .withResult(Result.FAILED, List.of(reason), now);
         return new Settlement(activeState(claimedStep).needsAttention(reason), attempt, Optional.of("step.gave-up"));
     }
 
@@ -143,7 +172,11 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     private static String memoryDigest(ClaimedStep claimedStep) {
-        return claimedStep.memory().currentJson().map(memory -> Digest.of(memory).brief()).orElse("");
+        return claimedStep
+                .memory()
+                .currentJson()
+                .map(memory -> Digest.of(memory).brief())
+                .orElse("");
     }
 
     private static Active activeState(ClaimedStep claimedStep) {

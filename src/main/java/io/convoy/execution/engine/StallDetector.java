@@ -26,7 +26,9 @@ final class StallDetector {
                 .filter(progress -> progress.fraction().isPresent())
                 .isPresent();
         Duration idleTime = Duration.between(attempt.movedAt(), now);
-        return isMeasured && idleTime.compareTo(stallThreshold(plannedStep)) > 0 ? Optional.of(idleTime) : Optional.empty();
+        return isMeasured && idleTime.compareTo(stallThreshold(plannedStep)) > 0
+                ? Optional.of(idleTime)
+                : Optional.empty();
     }
 
     static Duration stallThreshold(PlannedStep plannedStep) {

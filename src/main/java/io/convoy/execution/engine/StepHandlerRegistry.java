@@ -40,7 +40,9 @@ class StepHandlerRegistry {
             }
         }
         List<String> unhandledTypes = new ArrayList<>();
-        listConcreteTypes(Step.class).filter(type -> !handlersByStepType.containsKey(type)).forEach(type -> unhandledTypes.add(type.getName()));
+        listConcreteTypes(Step.class)
+                .filter(type -> !handlersByStepType.containsKey(type))
+                .forEach(type -> unhandledTypes.add(type.getName()));
         if (!unhandledTypes.isEmpty()) {
             throw new IllegalStateException("Steps without a handler: " + unhandledTypes);
         }

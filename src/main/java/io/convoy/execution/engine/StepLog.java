@@ -26,7 +26,10 @@ final class StepLog {
         } else if (outcome instanceof Outcome.PollFailed pollFailure) {
             LOG.warnf(
                     "%s: checking step %s of run %s failed: %s",
-                    claimedStep.run().cluster(), claimedStep.plannedStep().id(), claimedStep.run().id(), firstLine(pollFailure.reason()));
+                    claimedStep.run().cluster(),
+                    claimedStep.plannedStep().id(),
+                    claimedStep.run().id(),
+                    firstLine(pollFailure.reason()));
         } else {
             backoffs.remove(claimedStep.run().id());
             logEnd(claimedStep, outcome);
@@ -34,7 +37,8 @@ final class StepLog {
     }
 
     private void logWaitIfDue(ClaimedStep claimedStep, String reason, Instant now) {
-        WaitLogBackoff backoff = backoffs.compute(claimedStep.run().id(), (run, existing) -> backoffFor(claimedStep.attempt(), existing));
+        WaitLogBackoff backoff = backoffs.compute(
+                claimedStep.run().id(), (run, existing) -> backoffFor(claimedStep.attempt(), existing));
         if (backoff.isLogDue(now)) {
             backoffs.put(claimedStep.run().id(), backoff.afterLogging(now));
             LOG.infof(
@@ -49,7 +53,9 @@ final class StepLog {
     }
 
     private static WaitLogBackoff backoffFor(Attempt attempt, @Nullable WaitLogBackoff existing) {
-        return existing != null && existing.startedAt().equals(attempt.startedAt()) ? existing : WaitLogBackoff.startingAt(attempt.startedAt());
+        return existing != null && existing.startedAt().equals(attempt.startedAt())
+                ? existing
+                : WaitLogBackoff.startingAt(attempt.startedAt());
     }
 
     private static void logEnd(ClaimedStep claimedStep, Outcome outcome) {

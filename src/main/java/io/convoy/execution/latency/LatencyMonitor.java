@@ -1,8 +1,8 @@
 package io.convoy.execution.latency;
 
 import io.convoy.base.RunId;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.execution.run.ClientLatency;
 import io.convoy.execution.run.LatencyProbe;
 import io.convoy.execution.run.Run;
@@ -62,9 +62,14 @@ class LatencyMonitor {
     @Scheduled(identity = "client-latencies", every = "10s", concurrentExecution = ConcurrentExecution.SKIP)
     void startDueSamples() {
         Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
-        Map<RunId, Run> dueRuns = latencyStore.listRunsWithoutSample(minute).stream().collect(Collectors.toMap(Run::id, run -> run));
-        rotation.selectNext(dueRuns.keySet(), minute, MAX_CONCURRENT_SAMPLES - tasks.runningKeys().size())
-                .forEach(run -> tasks.submitIfIdle(run, () -> sampleRun(Objects.requireNonNull(dueRuns.get(run)), minute)));
+        Map<RunId, Run> dueRuns =
+                latencyStore.listRunsWithoutSample(minute).stream().collect(Collectors.toMap(Run::id, run -> run));
+        rotation.selectNext(
+                        dueRuns.keySet(),
+                        minute,
+                        MAX_CONCURRENT_SAMPLES - tasks.runningKeys().size())
+                .forEach(run ->
+                        tasks.submitIfIdle(run, () -> sampleRun(Objects.requireNonNull(dueRuns.get(run)), minute)));
     }
 
     private void sampleRun(Run run, Instant minute) {

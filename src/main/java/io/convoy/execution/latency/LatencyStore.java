@@ -69,7 +69,8 @@ public class LatencyStore implements PanacheRepositoryBase<LatencyRow, LatencyRo
     /** Returns the active runs for which no instance has stored a sample in this minute. */
     @Transactional
     List<Run> listRunsWithoutSample(Instant minute) {
-        Set<UUID> sampledRunIds = list("at", minute).stream().map(row -> row.run).collect(Collectors.toSet());
+        Set<UUID> sampledRunIds =
+                list("at", minute).stream().map(row -> row.run).collect(Collectors.toSet());
         return runs.listActiveRuns().stream()
                 .filter(run -> !sampledRunIds.contains(run.id().value()))
                 .toList();

@@ -3,8 +3,8 @@ package io.convoy.execution.lease;
 import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
 import io.convoy.base.ClusterName;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.execution.lease.LeaseKind.Job;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
@@ -82,7 +82,8 @@ class LeaseMonitor {
                 .forEach(name -> kindsByCluster
                         .computeIfAbsent(name, unused -> new ArrayList<>())
                         .add(kind)));
-        kindsByCluster.forEach((name, leaseKinds) -> tasks.submitIfIdle(new Task(job, name), () -> checkCluster(name, leaseKinds)));
+        kindsByCluster.forEach(
+                (name, leaseKinds) -> tasks.submitIfIdle(new Task(job, name), () -> checkCluster(name, leaseKinds)));
     }
 
     private void checkCluster(ClusterName name, List<LeaseKind<?>> leaseKinds) {

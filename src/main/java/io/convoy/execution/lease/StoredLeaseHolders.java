@@ -1,6 +1,7 @@
 package io.convoy.execution.lease;
 
 import io.convoy.base.RunId;
+import io.convoy.execution.lease.LeaseHolders.Holder;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;

@@ -35,6 +35,8 @@ public record Leftover(Kind kind, String step, String text) {
 
     /** Lists what the run has left behind. The list is empty unless the run was abandoned. */
     public static List<Leftover> listIn(RunNotes notes) {
-        return notes.find(KEY, StoredLeftovers.class).map(StoredLeftovers::leftovers).orElse(List.of());
+        return notes.find(KEY, StoredLeftovers.class)
+                .map(StoredLeftovers::leftovers)
+                .orElse(List.of());
     }
 }

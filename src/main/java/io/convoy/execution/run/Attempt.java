@@ -103,12 +103,15 @@ public record Attempt(
 
     public Attempt withFailureCounters(FailureCounters counters) {
         return new Attempt(
-                step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, stalled, counters);
+                step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, stalled,
+                counters);
     }
 
     /** Returns a copy with the failure counters of the last of the previous attempts, if any. */
     public Attempt inheritFailureCounters(List<Attempt> previousAttempts) {
-        return previousAttempts.isEmpty() ? this : withFailureCounters(previousAttempts.get(previousAttempts.size() - 1).setbacks);
+        return previousAttempts.isEmpty()
+                ? this
+                : withFailureCounters(previousAttempts.get(previousAttempts.size() - 1).setbacks);
     }
 
     /**

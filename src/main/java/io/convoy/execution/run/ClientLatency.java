@@ -21,9 +21,11 @@ public record ClientLatency(Duration median, Duration p99, double requests, doub
 
     /** Combines the latencies of several nodes or request types. Returns empty if none of them has enough traffic. */
     public static Optional<ClientLatency> aggregate(Collection<ClientLatency> parts) {
-        List<ClientLatency> activeParts =
-                parts.stream().filter(part -> part.requests >= MIN_REQUESTS_PER_SECOND).toList();
-        double requests = activeParts.stream().mapToDouble(ClientLatency::requests).sum();
+        List<ClientLatency> activeParts = parts.stream()
+                .filter(part -> part.requests >= MIN_REQUESTS_PER_SECOND)
+                .toList();
+        double requests =
+                activeParts.stream().mapToDouble(ClientLatency::requests).sum();
         return activeParts.stream()
                 .map(ClientLatency::p99)
                 .max(Comparator.naturalOrder())
@@ -34,6 +36,8 @@ public record ClientLatency(Duration median, Duration p99, double requests, doub
                                 / requests)),
                         highestP99,
                         requests,
-                        activeParts.stream().mapToDouble(ClientLatency::failures).sum()));
+                        activeParts.stream()
+                                .mapToDouble(ClientLatency::failures)
+                                .sum()));
     }
 }

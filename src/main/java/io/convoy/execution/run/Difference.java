@@ -31,7 +31,8 @@ public record Difference(String subject, String found, String expected) {
     public static String describeDrift(List<Difference> differences) {
         String listed =
                 differences.stream().limit(MAX_LISTED).map(Difference::toString).collect(Collectors.joining("; "));
-        String overflowText = differences.size() > MAX_LISTED ? "; and " + (differences.size() - MAX_LISTED) + " more" : "";
+        String overflowText =
+                differences.size() > MAX_LISTED ? "; and " + (differences.size() - MAX_LISTED) + " more" : "";
         return "The cluster was changed outside this run: " + listed + overflowText
                 + ". Change it back and retry, retry to continue with the cluster as it is now, or roll back";
     }

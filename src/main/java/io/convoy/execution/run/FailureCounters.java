@@ -20,7 +20,8 @@ import java.util.OptionalDouble;
  * @param memory the digest of the step memory when the last attempt failed
  * @param begun when the first failed attempt started
  */
-public record FailureCounters(int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun) {
+public record FailureCounters(
+        int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun) {
 
     public static final FailureCounters NONE = new FailureCounters(0, 0, OptionalDouble.empty(), "", Optional.empty());
 

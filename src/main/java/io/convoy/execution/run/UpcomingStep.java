@@ -20,7 +20,8 @@ public record UpcomingStep(PlannedStep planned, RunState.Direction direction, bo
 
     /** Returns whether the step is in progress and must not be interrupted. */
     public boolean isInItsMidst() {
-        return begun && !direction.selectStep(planned).map(Step::canBeInterrupted).orElse(true);
+        return begun
+                && !direction.selectStep(planned).map(Step::canBeInterrupted).orElse(true);
     }
 
     public boolean passesPointOfNoReturn() {

@@ -1,7 +1,7 @@
 package io.convoy.execution.scheduler;
 
-import io.convoy.database.DatabaseOutageReporter;
 import io.convoy.database.DatabaseFailure;
+import io.convoy.database.DatabaseOutageReporter;
 import io.convoy.execution.triggers.AdmissionDue;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;

@@ -1,7 +1,7 @@
 package io.convoy.execution.scheduler;
 
-import io.convoy.database.DatabaseOutageReporter;
 import io.convoy.database.DatabaseFailure;
+import io.convoy.database.DatabaseOutageReporter;
 import io.quarkus.scheduler.FailedExecution;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -20,7 +20,8 @@ class RecurringJobFailureLogger {
     }
 
     void onFailure(@Observes FailedExecution execution) {
-        DatabaseFailure.findIn(execution.getException()).ifPresentOrElse(outages::recordFailure, () -> logFailure(execution));
+        DatabaseFailure.findIn(execution.getException())
+                .ifPresentOrElse(outages::recordFailure, () -> logFailure(execution));
     }
 
     private static void logFailure(FailedExecution execution) {

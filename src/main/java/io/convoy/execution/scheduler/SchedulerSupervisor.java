@@ -1,8 +1,8 @@
 package io.convoy.execution.scheduler;
 
 import io.convoy.database.DatabaseClock;
-import io.convoy.database.DatabaseOutageReporter;
 import io.convoy.database.DatabaseFailure;
+import io.convoy.database.DatabaseOutageReporter;
 import io.convoy.database.DedicatedConnections;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.runtime.ShutdownEvent;

@@ -4,8 +4,8 @@ import io.convoy.base.ClusterName;
 import io.convoy.execution.lease.LeaseKind;
 import io.convoy.execution.lease.LeaseKind.Held;
 import io.convoy.execution.run.Position;
-import io.convoy.hooks.freeze.FreezeReconciler;
 import io.convoy.hooks.freeze.FreezeProgress;
+import io.convoy.hooks.freeze.FreezeReconciler;
 import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.hooks.freeze.SchemaFreezes;
 import io.convoy.hooks.permits.SchemaFreeze;
@@ -72,7 +72,8 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
     @Produces
     @Singleton
     static LeaseKind<ClusterName> operatorFreezes(OperatorFreezes freezes) {
-        return new WithoutRun(Job.FREEZES, "an operator's schema freeze", freezes::listClusters, freezes::reconcileIfIdle);
+        return new WithoutRun(
+                Job.FREEZES, "an operator's schema freeze", freezes::listClusters, freezes::reconcileIfIdle);
     }
 
     @Produces

@@ -47,7 +47,8 @@ class OpenPermitsPrecondition implements StepPrecondition {
                 new FreezeProgress.WaitingForPermits(openPermits).describe(),
                 List.of(
                         "The run continues by itself. To end a permit whose job has stopped, send DELETE /api/v1/clusters/"
-                                + cluster + "/schema-permits/" + openPermits.get(0).id()),
+                                + cluster + "/schema-permits/"
+                                + openPermits.get(0).id()),
                 FreezeSchemaHandler.POLL_INTERVAL));
     }
 }

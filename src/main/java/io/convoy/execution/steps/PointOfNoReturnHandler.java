@@ -20,6 +20,7 @@ class PointOfNoReturnHandler implements StatelessHandler<GeneralStep.PointOfNoRe
         return context.confirmation()
                 .map(answer -> Outcome.done("Passed: " + answer))
                 .orElseGet(() -> new Outcome.Blocked(
-                        "Waits to be confirmed as the point of no return: " + step.statement(), GateHandler.POLL_INTERVAL));
+                        "Waits to be confirmed as the point of no return: " + step.statement(),
+                        GateHandler.POLL_INTERVAL));
     }
 }

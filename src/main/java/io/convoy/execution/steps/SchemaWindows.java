@@ -63,7 +63,9 @@ final class SchemaWindows {
         Optional<Step> currentStep = position.findCurrentStep();
         return isLeaving
                 || (hasBegun
-                        && currentStep.filter(step -> removesNodes(step, isForward)).isPresent());
+                        && currentStep
+                                .filter(step -> removesNodes(step, isForward))
+                                .isPresent());
     }
 
     /**

@@ -41,7 +41,9 @@ public final class JsonNotes implements RunNotes {
 
     @Override
     public synchronized <N extends Record> List<N> findAll(String prefix, Class<N> type) {
-        return listCurrent(prefix).values().stream().map(json -> read(json, type)).toList();
+        return listCurrent(prefix).values().stream()
+                .map(json -> read(json, type))
+                .toList();
     }
 
     @Override

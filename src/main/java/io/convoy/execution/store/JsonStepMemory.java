@@ -60,7 +60,8 @@ public final class JsonStepMemory {
      */
     public <M extends Record> Optional<StepMemory<M>> deserialize(Class<M> type) {
         try {
-            StepMemory<M> memory = new StepMemory<>(initialJson.isPresent() ? read(initialJson.get(), type) : Optional.empty());
+            StepMemory<M> memory =
+                    new StepMemory<>(initialJson.isPresent() ? read(initialJson.get(), type) : Optional.empty());
             handlerMemory = Optional.of(memory);
             return Optional.of(memory);
         } catch (JsonProcessingException e) {

@@ -1,12 +1,12 @@
 package io.convoy.execution.store;
 
-import io.convoy.database.PartialReadResult;
-import io.convoy.database.Unreadable;
-import io.convoy.database.UnreadableRowSource;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.database.PartialReadResult;
+import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowSource;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Run;
@@ -68,7 +68,8 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 from RunRow run
                 where createdAt = (select max(other.createdAt) from RunRow other where other.cluster = run.cluster)
                 """);
-        return toReadableRuns(rows).stream().collect(Collectors.toMap(Run::cluster, Function.identity(), (first, other) -> first));
+        return toReadableRuns(rows).stream()
+                .collect(Collectors.toMap(Run::cluster, Function.identity(), (first, other) -> first));
     }
 
     public Optional<Run> findLatestRun(ClusterName cluster) {
@@ -194,7 +195,9 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         for (int i = 0; i < parameters.length; i++) {
             query.setParameter(i + 1, parameters[i]);
         }
-        return query.getResultList().stream().map(row -> row.toAttempt(attemptCodec)).toList();
+        return query.getResultList().stream()
+                .map(row -> row.toAttempt(attemptCodec))
+                .toList();
     }
 
     public void saveAttempt(RunId run, Attempt attempt) {
@@ -209,9 +212,9 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
 
     public void saveMemory(RunId run, StepId step, Direction direction, Optional<String> memory) {
         MemoryRow.Key key = MemoryRow.Key.of(run, step, direction);
-        memory.ifPresentOrElse(
-                json -> entityManager().merge(new MemoryRow(key, json)),
-                () -> Optional.ofNullable(entityManager().find(MemoryRow.class, key)).ifPresent(entityManager()::remove));
+        memory.ifPresentOrElse(json -> entityManager().merge(new MemoryRow(key, json)), () -> Optional.ofNullable(
+                        entityManager().find(MemoryRow.class, key))
+                .ifPresent(entityManager()::remove));
     }
 
     private EntityManager entityManager() {

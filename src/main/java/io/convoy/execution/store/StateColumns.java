@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a {@link RunState} to and from the columns of the {@code run} table. */
 public record StateColumns(
-        String stateName, int step, String direction, @Nullable Instant waitUntil, String reason) {
+        String stateName,
+        int step,
+        String direction,
+        @Nullable Instant waitUntil,
+        String reason) {
 
     public static StateColumns of(RunState state) {
         int step = state instanceof Active active ? active.step() : 0;

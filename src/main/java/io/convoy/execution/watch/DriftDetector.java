@@ -1,9 +1,9 @@
 package io.convoy.execution.watch;
 
 import io.convoy.base.RunId;
-import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.DriftChecker;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.watch.DriftLedger.WatchedRun;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
@@ -93,7 +93,8 @@ class DriftDetector implements DriftChecker {
     }
 
     /** Returns the drift, or empty if the cluster cannot be read. A failed check is treated as not having happened. */
-    private static Optional<List<Difference>> tryFindDrift(List<DriftProbe> probes, Cluster cluster, WatchedRun watchedRun) {
+    private static Optional<List<Difference>> tryFindDrift(
+            List<DriftProbe> probes, Cluster cluster, WatchedRun watchedRun) {
         try {
             return Optional.of(findDrift(probes, cluster, watchedRun));
         } catch (RuntimeException e) {

@@ -4,9 +4,9 @@ import io.convoy.base.RunId;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Run;
+import io.convoy.execution.store.DriftStore;
 import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
-import io.convoy.execution.store.DriftStore;
 import io.convoy.execution.triggers.RunTriggers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -30,7 +30,12 @@ class DriftLedger {
     private final RunTriggers triggers;
     private final DriftCheckSettings settings;
 
-    DriftLedger(RunStore store, DriftStore driftStore, RunPlanSource plans, RunTriggers triggers, DriftCheckSettings settings) {
+    DriftLedger(
+            RunStore store,
+            DriftStore driftStore,
+            RunPlanSource plans,
+            RunTriggers triggers,
+            DriftCheckSettings settings) {
         this.store = store;
         this.driftStore = driftStore;
         this.plans = plans;
@@ -54,7 +59,10 @@ class DriftLedger {
     /** Returns the differences that no operator has accepted. */
     @Transactional
     List<Difference> filterUnaccepted(RunId run, List<Difference> differences) {
-        return driftStore.findDriftState(run).map(driftState -> removeAccepted(differences, driftState)).orElse(differences);
+        return driftStore
+                .findDriftState(run)
+                .map(driftState -> removeAccepted(differences, driftState))
+                .orElse(differences);
     }
 
     private static List<Difference> removeAccepted(List<Difference> differences, DriftStore.DriftState driftState) {

@@ -1,8 +1,8 @@
 package io.convoy.execution.watch;
 
 import io.convoy.base.RunId;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +19,11 @@ class DriftMonitor {
     private final Clock clock;
 
     DriftMonitor(
-            DriftLedger ledger, DriftDetector detector, DriftCheckSettings settings, KeyedTasksFactory tasksFactory, Clock clock) {
+            DriftLedger ledger,
+            DriftDetector detector,
+            DriftCheckSettings settings,
+            KeyedTasksFactory tasksFactory,
+            Clock clock) {
         this.ledger = ledger;
         this.detector = detector;
         this.settings = settings;
@@ -31,7 +35,8 @@ class DriftMonitor {
     void startDueChecks() {
         int freeSlots = settings.looksAtOnce() - tasks.runningKeys().size();
         if (freeSlots > 0) {
-            ledger.claimDueRuns(freeSlots, clock.instant()).forEach(run -> tasks.submitIfIdle(run, () -> detector.checkRun(run)));
+            ledger.claimDueRuns(freeSlots, clock.instant())
+                    .forEach(run -> tasks.submitIfIdle(run, () -> detector.checkRun(run)));
         }
     }
 }

@@ -25,7 +25,10 @@ public class ReportedDrift {
         return driftStore.findDriftState(run).stream()
                 .flatMap(driftState -> driftState.acceptedAndReported().stream()
                         .map(difference -> new ToldChange(
-                                difference.subject(), difference.expected(), difference.found(), difference.isAmong(driftState.accepted()))))
+                                difference.subject(),
+                                difference.expected(),
+                                difference.found(),
+                                difference.isAmong(driftState.accepted()))))
                 .toList();
     }
 }

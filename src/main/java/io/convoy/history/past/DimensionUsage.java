@@ -45,6 +45,8 @@ public final class DimensionUsage {
 
     public String describeClusters() {
         String listedNames = clusters.keySet().stream().limit(MAX_LISTED_NAMES).collect(Collectors.joining(", "));
-        return clusters.size() > MAX_LISTED_NAMES ? listedNames + " and " + (clusters.size() - MAX_LISTED_NAMES) + " more" : listedNames;
+        return clusters.size() > MAX_LISTED_NAMES
+                ? listedNames + " and " + (clusters.size() - MAX_LISTED_NAMES) + " more"
+                : listedNames;
     }
 }

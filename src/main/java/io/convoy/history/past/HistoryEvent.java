@@ -56,7 +56,9 @@ public record HistoryEvent(long sequence, Instant at, String action, String subj
     }
 
     public RecordedDirection direction() {
-        return detailText("direction").equals(RecordedDirection.BACK.name()) ? RecordedDirection.BACK : RecordedDirection.FORWARD;
+        return detailText("direction").equals(RecordedDirection.BACK.name())
+                ? RecordedDirection.BACK
+                : RecordedDirection.FORWARD;
     }
 
     public String describeEntry() {

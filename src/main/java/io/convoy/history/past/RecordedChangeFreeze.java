@@ -6,6 +6,7 @@ import java.time.Instant;
 public record RecordedChangeFreeze(String name, RecordedSelector selector, TimeInterval interval) {
 
     public boolean overlaps(Instant from, Instant to) {
-        return interval.contains(from) || (!interval.from().isBefore(from) && interval.from().isBefore(to));
+        return interval.contains(from)
+                || (!interval.from().isBefore(from) && interval.from().isBefore(to));
     }
 }

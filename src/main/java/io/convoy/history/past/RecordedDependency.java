@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param sharedDimension if present, the dependency applies only to pairs that share a value in this dimension
  */
-public record RecordedDependency(RecordedSelector dependents, RecordedSelector prerequisites, Optional<String> sharedDimension) {
+public record RecordedDependency(
+        RecordedSelector dependents, RecordedSelector prerequisites, Optional<String> sharedDimension) {
 
     public boolean appliesTo(RecordedClusterAttributes dependent, RecordedClusterAttributes prerequisite) {
         return !dependent.name().equals(prerequisite.name())

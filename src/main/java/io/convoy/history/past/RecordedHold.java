@@ -37,6 +37,7 @@ public record RecordedHold(String scope, Instant since, Optional<Instant> until,
         return scope.equals("program")
                 || scope.equals("wave:" + wave)
                 || scope.equals("cluster:" + cluster.name())
-                || (scope.startsWith("region:") && cluster.valuesOf("region").contains(scope.substring("region:".length())));
+                || (scope.startsWith("region:")
+                        && cluster.valuesOf("region").contains(scope.substring("region:".length())));
     }
 }

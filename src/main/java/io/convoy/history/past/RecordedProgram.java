@@ -35,11 +35,13 @@ public record RecordedProgram(
         Optional<RecordedWave> namingWave = waves.stream()
                 .filter(wave -> wave.clusters().contains(cluster.name()))
                 .findFirst();
-        return namingWave.or(
-                () -> waves.stream().filter(wave -> wave.selectorMatches(cluster)).findFirst());
+        return namingWave.or(() ->
+                waves.stream().filter(wave -> wave.selectorMatches(cluster)).findFirst());
     }
 
     public boolean isInWave(RecordedWave wave, RecordedClusterAttributes cluster) {
-        return findWaveOf(cluster).filter(other -> other.name().equals(wave.name())).isPresent();
+        return findWaveOf(cluster)
+                .filter(other -> other.name().equals(wave.name()))
+                .isPresent();
     }
 }

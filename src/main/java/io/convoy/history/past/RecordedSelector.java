@@ -23,8 +23,9 @@ public record RecordedSelector(List<Predicate<RecordedClusterAttributes>> condit
     }
 
     public static RecordedSelector parse(String text) {
-        return new RecordedSelector(
-                SelectorSplitter.splitConditions(text).stream().map(RecordedSelector::parseCondition).toList());
+        return new RecordedSelector(SelectorSplitter.splitConditions(text).stream()
+                .map(RecordedSelector::parseCondition)
+                .toList());
     }
 
     public boolean matches(RecordedClusterAttributes cluster) {
@@ -40,7 +41,8 @@ public record RecordedSelector(List<Predicate<RecordedClusterAttributes>> condit
         List<String> values =
                 Arrays.stream(matcher.group(3).split(",")).map(String::strip).toList();
         return switch (matcher.group(1)) {
-            case "nodes" -> anyOf(values, value -> cluster -> compareNumber(cluster.nodes(), operator, Long.parseLong(value)));
+            case "nodes" ->
+                anyOf(values, value -> cluster -> compareNumber(cluster.nodes(), operator, Long.parseLong(value)));
             case "data" ->
                 anyOf(values, value -> {
                     long bytes = ByteSize.parse(value).bytes();
@@ -65,7 +67,9 @@ public record RecordedSelector(List<Predicate<RecordedClusterAttributes>> condit
     }
 
     private static Predicate<RecordedClusterAttributes> textCondition(
-            String operator, List<String> values, java.util.function.Function<RecordedClusterAttributes, Set<String>> valuesOf) {
+            String operator,
+            List<String> values,
+            java.util.function.Function<RecordedClusterAttributes, Set<String>> valuesOf) {
         List<Predicate<String>> patterns =
                 values.stream().map(RecordedSelector::compileGlob).toList();
         Predicate<RecordedClusterAttributes> matchesAny = cluster -> valuesOf.apply(cluster).stream()

@@ -62,7 +62,8 @@ public final class ReplayedCluster {
     }
 
     public void recordWithdrawal(HistoryEvent event) {
-        previousApproval = activeApproval.map(approval -> new RecordedApproval(approval.digest(), approval.at(), Optional.of(event)));
+        previousApproval = activeApproval.map(
+                approval -> new RecordedApproval(approval.digest(), approval.at(), Optional.of(event)));
         activeApproval = Optional.empty();
     }
 
@@ -122,7 +123,8 @@ public final class ReplayedCluster {
         if (activeRun.isPresent()) {
             return Optional.empty();
         }
-        return skipEvent.or(() -> isRestartAuthorized() ? Optional.empty() : lastRunEnd.map(RunEnd::event))
+        return skipEvent
+                .or(() -> isRestartAuthorized() ? Optional.empty() : lastRunEnd.map(RunEnd::event))
                 .map(HistoryEvent::at);
     }
 
@@ -130,17 +132,21 @@ public final class ReplayedCluster {
         boolean isUnfinished = activeRun.isPresent() || skipEvent.isPresent() || isRestartAuthorized();
         return isUnfinished
                 ? Optional.empty()
-                : lastRunEnd.filter(RunEnd::succeeded).map(runEnd -> runEnd.event().at());
+                : lastRunEnd.filter(RunEnd::succeeded).map(runEnd -> runEnd.event()
+                        .at());
     }
 
     /** Returns whether an operator has retried or approved the cluster again since its last run ended. */
     public boolean isRestartAuthorized() {
-        return lastRunEnd.filter(runEnd -> retryRequested || isApprovedSince(runEnd)).isPresent();
+        return lastRunEnd
+                .filter(runEnd -> retryRequested || isApprovedSince(runEnd))
+                .isPresent();
     }
 
     private boolean isApprovedSince(RunEnd runEnd) {
         Instant threshold = runEnd.event().at().minus(GracePeriods.DECISION);
-        return activeApproval.or(() -> previousApproval)
+        return activeApproval
+                .or(() -> previousApproval)
                 .filter(approval -> approval.at().isAfter(threshold))
                 .isPresent();
     }

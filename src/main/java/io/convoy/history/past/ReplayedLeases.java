@@ -55,7 +55,9 @@ public final class ReplayedLeases {
     }
 
     private void acquire(String kind, HistoryEvent event) {
-        if (leasesByKey.put(kind + " " + event.cluster(), new RecordedLease(kind, event.cluster(), event.runId(), event)) == null) {
+        if (leasesByKey.put(
+                        kind + " " + event.cluster(), new RecordedLease(kind, event.cluster(), event.runId(), event))
+                == null) {
             acquiredCount++;
         }
     }

@@ -26,10 +26,10 @@ public final class ReplayedLimitUsage {
     public void addCluster(RecordedClusterAttributes cluster) {
         cancelSoak(cluster.name());
         cluster.traits()
-                .forEach((dimension, values) ->
-                        values.forEach(value -> usageByDimension.computeIfAbsent(dimension, key -> new HashMap<>())
-                                .computeIfAbsent(value, key -> new DimensionUsage())
-                                .add(cluster)));
+                .forEach((dimension, values) -> values.forEach(value -> usageByDimension
+                        .computeIfAbsent(dimension, key -> new HashMap<>())
+                        .computeIfAbsent(value, key -> new DimensionUsage())
+                        .add(cluster)));
     }
 
     public void adjustPastNoReturnCount(RecordedClusterAttributes cluster, int delta) {
@@ -44,7 +44,8 @@ public final class ReplayedLimitUsage {
     }
 
     public void removeCluster(RecordedClusterAttributes cluster) {
-        cluster.traits().forEach((dimension, values) -> values.forEach(value -> removeCluster(cluster, dimension, value)));
+        cluster.traits()
+                .forEach((dimension, values) -> values.forEach(value -> removeCluster(cluster, dimension, value)));
     }
 
     private void removeCluster(RecordedClusterAttributes cluster, String dimension, String value) {
@@ -70,7 +71,10 @@ public final class ReplayedLimitUsage {
     public void expireSoaks(RecordedProgram program, Instant at) {
         for (Iterator<SoakingCluster> iterator = soakingClusters.values().iterator(); iterator.hasNext(); ) {
             SoakingCluster soakingCluster = iterator.next();
-            Instant soakEnd = soakingCluster.since().plus(soakingCluster.run().soakDuration(program)).minus(GracePeriods.DECISION);
+            Instant soakEnd = soakingCluster
+                    .since()
+                    .plus(soakingCluster.run().soakDuration(program))
+                    .minus(GracePeriods.DECISION);
             if (!soakEnd.isAfter(at)) {
                 iterator.remove();
                 removeCluster(soakingCluster.cluster());

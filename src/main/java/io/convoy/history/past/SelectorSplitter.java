@@ -20,7 +20,8 @@ final class SelectorSplitter {
         int start = 0;
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
-            if (character == '"' && (inQuotes || i == indexAfterQuote || text.startsWith(LABEL_PREFIX, i - LABEL_PREFIX.length()))) {
+            if (character == '"'
+                    && (inQuotes || i == indexAfterQuote || text.startsWith(LABEL_PREFIX, i - LABEL_PREFIX.length()))) {
                 inQuotes = !inQuotes;
                 indexAfterQuote = i + 1;
             } else if (character == ';' && !inQuotes) {

@@ -4,8 +4,8 @@ import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
-import io.convoy.history.past.TimeInterval;
 import io.convoy.history.past.RecordedWindow;
+import io.convoy.history.past.TimeInterval;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -74,7 +74,8 @@ final class CronWindowSchedule implements RecordedWindow.WindowSchedule {
         // Evaluate the skipped local times in UTC, because they do not exist in the window's zone.
         ZonedDateTime end = transition.getDateTimeAfter().atZone(ZoneOffset.UTC);
         return executionTime
-                .nextExecution(transition.getDateTimeBefore().atZone(ZoneOffset.UTC).minusNanos(1))
+                .nextExecution(
+                        transition.getDateTimeBefore().atZone(ZoneOffset.UTC).minusNanos(1))
                 .filter(next -> next.isBefore(end))
                 .map(next -> transition.getInstant())
                 .stream();

@@ -1,7 +1,7 @@
 package io.convoy.history.program;
 
-import io.convoy.history.past.TimeInterval;
 import io.convoy.history.past.RecordedWindow;
+import io.convoy.history.past.TimeInterval;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * A window that opens on the given weekdays between two local times. If the end time is not after the start time, the
  * window closes on the next day.
  */
-record DailyWindowSchedule(ZoneId zone, Set<DayOfWeek> days, LocalTime from, LocalTime to) implements RecordedWindow.WindowSchedule {
+record DailyWindowSchedule(ZoneId zone, Set<DayOfWeek> days, LocalTime from, LocalTime to)
+        implements RecordedWindow.WindowSchedule {
 
     DailyWindowSchedule {
         days = Set.copyOf(days);
@@ -33,6 +34,8 @@ record DailyWindowSchedule(ZoneId zone, Set<DayOfWeek> days, LocalTime from, Loc
 
     private TimeInterval openingOn(LocalDate day) {
         LocalDate endDay = from.isBefore(to) ? day : day.plusDays(1);
-        return new TimeInterval(LocalTimeResolver.toInstant(day.atTime(from), zone), LocalTimeResolver.toInstant(endDay.atTime(to), zone));
+        return new TimeInterval(
+                LocalTimeResolver.toInstant(day.atTime(from), zone),
+                LocalTimeResolver.toInstant(endDay.atTime(to), zone));
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.history.program;
 
-import io.convoy.history.past.TimeInterval;
 import io.convoy.history.past.RecordedWindow;
+import io.convoy.history.past.TimeInterval;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -26,6 +26,8 @@ record FixedWindowSchedule(List<TimeInterval> openings) implements RecordedWindo
 
     @Override
     public Optional<TimeInterval> findOpeningAt(Instant instant) {
-        return openings.stream().filter(opening -> opening.contains(instant)).max(Comparator.comparing(TimeInterval::to));
+        return openings.stream()
+                .filter(opening -> opening.contains(instant))
+                .max(Comparator.comparing(TimeInterval::to));
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.history.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.history.past.RecordedChangeFreeze;
-import io.convoy.history.past.TimeInterval;
 import io.convoy.history.past.RecordedWindow;
+import io.convoy.history.past.TimeInterval;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -44,8 +44,8 @@ final class RecordedCalendarReader {
         }
         if (!window.path("spans").isEmpty()) {
             ZoneId zone = readZone(window);
-            return new FixedWindowSchedule(
-                    RecordedProgramReader.readList(window.path("spans"), span -> FixedWindowSchedule.parseInterval(span.asText(), zone)));
+            return new FixedWindowSchedule(RecordedProgramReader.readList(
+                    window.path("spans"), span -> FixedWindowSchedule.parseInterval(span.asText(), zone)));
         }
         Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
         window.path("days").forEach(day -> days.add(DayOfWeek.valueOf(day.asText())));
@@ -61,6 +61,7 @@ final class RecordedCalendarReader {
     }
 
     private static ZoneId readZone(JsonNode node) {
-        return RecordedProgramReader.readOptional(node.path("timeZone"), ZoneId::of).orElse(ZoneOffset.UTC);
+        return RecordedProgramReader.readOptional(node.path("timeZone"), ZoneId::of)
+                .orElse(ZoneOffset.UTC);
     }
 }

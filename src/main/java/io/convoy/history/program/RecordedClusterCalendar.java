@@ -1,10 +1,10 @@
 package io.convoy.history.program;
 
 import io.convoy.history.past.RecordedChangeFreeze;
-import io.convoy.history.past.TimeInterval;
-import io.convoy.history.past.RecordedProgram;
 import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.RecordedProgram;
 import io.convoy.history.past.RecordedWindow;
+import io.convoy.history.past.TimeInterval;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -43,7 +43,9 @@ public record RecordedClusterCalendar(List<RecordedWindow> windows, List<Recorde
             Optional<Instant> end = findWindowEnd(coveredUntil);
             if (end.isEmpty()) {
                 return Optional.of(
-                        coveredUntil.equals(from) ? "outside its windows" : "until after its window, which ends " + coveredUntil);
+                        coveredUntil.equals(from)
+                                ? "outside its windows"
+                                : "until after its window, which ends " + coveredUntil);
             }
             coveredUntil = end.get();
         } while (coveredUntil.isBefore(to));

@@ -28,6 +28,7 @@ final class AdmittedRunRule implements HistoryRule {
                 .flatMap(ReplayedCluster::lastRunEnd)
                 .filter(runEnd -> runEnd.runId().equals(event.runId()))
                 .map(ReplayedCluster.RunEnd::event);
-        return List.of(messagePrefix + endEvent.map(end -> "ended by " + end.describeEntry()).orElse("was never admitted"));
+        return List.of(messagePrefix
+                + endEvent.map(end -> "ended by " + end.describeEntry()).orElse("was never admitted"));
     }
 }

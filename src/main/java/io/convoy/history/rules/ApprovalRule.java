@@ -1,9 +1,9 @@
 package io.convoy.history.rules;
 
+import io.convoy.history.past.GracePeriods;
 import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.ReplayedCluster;
 import io.convoy.history.past.ReplayedCluster.RecordedApproval;
-import io.convoy.history.past.GracePeriods;
 import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
@@ -22,17 +22,26 @@ final class ApprovalRule implements HistoryRule {
             return List.of();
         }
         String planDigest = event.detailText("plan");
-        Optional<String> mismatchedDigest = state.findActiveRun(event).map(ReplayedRun::planDigest).filter(digest -> !digest.equals(planDigest));
+        Optional<String> mismatchedDigest =
+                state.findActiveRun(event).map(ReplayedRun::planDigest).filter(digest -> !digest.equals(planDigest));
         if (mismatchedDigest.isPresent()) {
-            return List.of("its run was created for plan " + mismatchedDigest.get() + " and admitted for plan " + planDigest);
+            return List.of(
+                    "its run was created for plan " + mismatchedDigest.get() + " and admitted for plan " + planDigest);
         }
         Optional<ReplayedCluster> cluster = state.findCluster(event.cluster());
         Optional<RecordedApproval> activeApproval = cluster.flatMap(ReplayedCluster::activeApproval);
         Optional<RecordedApproval> previousApproval = cluster.flatMap(ReplayedCluster::previousApproval);
-        boolean isApproved = activeApproval.filter(approval -> approval.digest().equals(planDigest)).isPresent()
-                || previousApproval.filter(approval -> approval.digest().equals(planDigest) && endedWithinGracePeriod(approval, event))
+        boolean isApproved = activeApproval
+                        .filter(approval -> approval.digest().equals(planDigest))
+                        .isPresent()
+                || previousApproval
+                        .filter(approval ->
+                                approval.digest().equals(planDigest) && endedWithinGracePeriod(approval, event))
                         .isPresent();
-        return isApproved ? List.of() : List.of("starts plan " + planDigest + " although " + describeMissingApproval(activeApproval, previousApproval));
+        return isApproved
+                ? List.of()
+                : List.of("starts plan " + planDigest + " although "
+                        + describeMissingApproval(activeApproval, previousApproval));
     }
 
     private static boolean endedWithinGracePeriod(RecordedApproval approval, HistoryEvent event) {
@@ -41,9 +50,13 @@ final class ApprovalRule implements HistoryRule {
                 .isPresent();
     }
 
-    private static String describeMissingApproval(Optional<RecordedApproval> activeApproval, Optional<RecordedApproval> previousApproval) {
-        return activeApproval.map(other -> "the plan that is approved is " + other.digest())
-                .or(() -> previousApproval.flatMap(RecordedApproval::endedBy).map(end -> "its approval was withdrawn by " + end.describeEntry()))
+    private static String describeMissingApproval(
+            Optional<RecordedApproval> activeApproval, Optional<RecordedApproval> previousApproval) {
+        return activeApproval
+                .map(other -> "the plan that is approved is " + other.digest())
+                .or(() -> previousApproval
+                        .flatMap(RecordedApproval::endedBy)
+                        .map(end -> "its approval was withdrawn by " + end.describeEntry()))
                 .orElse("no plan of it was approved");
     }
 }

@@ -1,9 +1,9 @@
 package io.convoy.history.rules;
 
 import io.convoy.history.past.HistoryEvent;
-import io.convoy.history.past.ReplayedRun;
-import io.convoy.history.past.ReplayedAttempts;
 import io.convoy.history.past.RecordedDirection;
+import io.convoy.history.past.ReplayedAttempts;
+import io.convoy.history.past.ReplayedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,10 @@ final class AttemptSequenceRule implements HistoryRule {
         String endAction = event.action().endsWith(HistoryEvent.LAST_SUFFIX)
                 ? event.action().substring(0, event.action().length() - HistoryEvent.LAST_SUFFIX.length())
                 : event.action();
-        return END_ACTIONS.contains(endAction) ? run.map(activeRun -> checkEnd(event, activeRun, endAction)).orElseGet(() -> describeInactiveRun(event)) : List.of();
+        return END_ACTIONS.contains(endAction)
+                ? run.map(activeRun -> checkEnd(event, activeRun, endAction))
+                        .orElseGet(() -> describeInactiveRun(event))
+                : List.of();
     }
 
     private static List<String> checkStart(HistoryEvent event, ReplayedRun run) {
@@ -49,12 +52,16 @@ final class AttemptSequenceRule implements HistoryRule {
         if (attempt > attempts.lastAttemptNumber() && attempts.isOpen()) {
             violations.add(messagePrefix + "is begun before attempt " + attempts.lastAttemptNumber() + " has ended");
         }
-        attempts.completedBy().ifPresent(completedBy -> violations.add(messagePrefix + "is begun although the step was done by " + completedBy));
+        attempts.completedBy()
+                .ifPresent(completedBy ->
+                        violations.add(messagePrefix + "is begun although the step was done by " + completedBy));
         run.findOtherOpenStep(attempts)
-                .ifPresent(other -> violations.add(messagePrefix + "is begun before step " + other.step() + " has ended"));
+                .ifPresent(
+                        other -> violations.add(messagePrefix + "is begun before step " + other.step() + " has ended"));
         run.rollbackStartedBy()
                 .filter(rollbackEntry -> event.direction() == RecordedDirection.FORWARD)
-                .ifPresent(rollbackEntry -> violations.add(messagePrefix + "is begun although its run's rollback was started by " + rollbackEntry));
+                .ifPresent(rollbackEntry -> violations.add(
+                        messagePrefix + "is begun although its run's rollback was started by " + rollbackEntry));
         return violations;
     }
 
@@ -66,11 +73,13 @@ final class AttemptSequenceRule implements HistoryRule {
                     case "step.undone" -> run.attemptsAt(step, RecordedDirection.BACK);
                     default -> run.currentAttemptsAt(step);
                 };
-        return attempts.isOpen() ? List.of() : List.of(endAction + " of step " + step + ", of which no attempt is under way");
+        return attempts.isOpen()
+                ? List.of()
+                : List.of(endAction + " of step " + step + ", of which no attempt is under way");
     }
 
     private static List<String> describeInactiveRun(HistoryEvent event) {
-        return List.of(
-                event.action() + " of step " + event.detailText("step") + " by run " + event.runId() + ", which is not under way");
+        return List.of(event.action() + " of step " + event.detailText("step") + " by run " + event.runId()
+                + ", which is not under way");
     }
 }

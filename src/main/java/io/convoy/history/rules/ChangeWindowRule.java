@@ -1,11 +1,11 @@
 package io.convoy.history.rules;
 
 import io.convoy.base.DurationText;
-import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.GracePeriods;
-import io.convoy.history.past.ReplayedRun;
+import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.RecordedClusterAttributes;
 import io.convoy.history.past.RecordedDirection;
+import io.convoy.history.past.ReplayedRun;
 import io.convoy.history.program.RecordedClusterCalendar;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,8 @@ final class ChangeWindowRule implements HistoryRule {
                 .flatMap(ReplayedRun::admission)
                 .map(ReplayedRun.RecordedAdmission::attributes)
                 .filter(cluster -> state.program().findWaveOf(cluster).isPresent())
-                .map(cluster -> checkPeriod("begins step " + event.detailText("step"), requiredDuration(event), cluster, event, state))
+                .map(cluster -> checkPeriod(
+                        "begins step " + event.detailText("step"), requiredDuration(event), cluster, event, state))
                 .orElse(List.of());
     }
 
@@ -55,14 +56,21 @@ final class ChangeWindowRule implements HistoryRule {
         return Duration.ofSeconds(Math.max(expected, p90));
     }
 
-    private static List<String> checkPeriod(String activity, Duration length, RecordedClusterAttributes cluster, HistoryEvent event, ReplayState state) {
+    private static List<String> checkPeriod(
+            String activity,
+            Duration length,
+            RecordedClusterAttributes cluster,
+            HistoryEvent event,
+            ReplayState state) {
         RecordedClusterCalendar calendar = RecordedClusterCalendar.of(state.program(), cluster);
         Instant earliestDecisionTime = event.at().minus(GracePeriods.DECISION);
         Optional<String> closedReason = calendar.findClosedReason(event.at(), length);
         return closedReason
-                .filter(reason -> calendar.findClosedReason(earliestDecisionTime, length).isPresent())
-                .map(reason ->
-                        activity + (length.isZero() ? " " : ", which may take " + DurationText.format(length) + ", ") + reason)
+                .filter(reason ->
+                        calendar.findClosedReason(earliestDecisionTime, length).isPresent())
+                .map(reason -> activity
+                        + (length.isZero() ? " " : ", which may take " + DurationText.format(length) + ", ")
+                        + reason)
                 .stream()
                 .toList();
     }

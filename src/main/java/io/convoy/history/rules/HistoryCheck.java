@@ -66,7 +66,13 @@ public final class HistoryCheck {
     public HistoryReport createReport(Instant asOf) {
         ViolationCollector allViolations = violations.copy();
         RULES.forEach(rule -> rule.findViolationsAtEnd(state, asOf).forEach(allViolations::add));
-        return new HistoryReport(entryCount, startCount, stepCount, state.leases().acquiredCount(), allViolations.count(), allViolations.retained());
+        return new HistoryReport(
+                entryCount,
+                startCount,
+                stepCount,
+                state.leases().acquiredCount(),
+                allViolations.count(),
+                allViolations.retained());
     }
 
     private void checkAndApply(HistoryEvent event) {

@@ -1,9 +1,9 @@
 package io.convoy.history.rules;
 
 import io.convoy.history.past.HistoryEvent;
-import io.convoy.history.past.ReplayedRun;
 import io.convoy.history.past.RecordedClusterAttributes;
 import io.convoy.history.past.RecordedWave;
+import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,17 +21,22 @@ final class HoldRule implements HistoryRule {
             return List.of();
         }
         if (event.hasAction(HistoryEvent.RUN_ADMITTED)) {
-            return findIgnoredHolds("starts", RecordedClusterAttributes.of(event), event.detailText("wave"), event, state);
+            return findIgnoredHolds(
+                    "starts", RecordedClusterAttributes.of(event), event.detailText("wave"), event, state);
         }
-        Optional<ReplayedRun.RecordedAdmission> admission =
-                state.findActiveRun(event).filter(run -> event.hasAction(HistoryEvent.STEP_BEGUN)).flatMap(ReplayedRun::admission);
+        Optional<ReplayedRun.RecordedAdmission> admission = state.findActiveRun(event)
+                .filter(run -> event.hasAction(HistoryEvent.STEP_BEGUN))
+                .flatMap(ReplayedRun::admission);
         return admission
-                .map(run -> findIgnoredHolds("begins step " + event.detailText("step"), run.attributes(), run.wave(), event, state))
+                .map(run -> findIgnoredHolds(
+                        "begins step " + event.detailText("step"), run.attributes(), run.wave(), event, state))
                 .orElse(List.of());
     }
 
-    private static List<String> findIgnoredHolds(String activity, RecordedClusterAttributes cluster, String wave, HistoryEvent event, ReplayState state) {
-        String currentWave = state.program().findWaveOf(cluster).map(RecordedWave::name).orElse(wave);
+    private static List<String> findIgnoredHolds(
+            String activity, RecordedClusterAttributes cluster, String wave, HistoryEvent event, ReplayState state) {
+        String currentWave =
+                state.program().findWaveOf(cluster).map(RecordedWave::name).orElse(wave);
         return state.holds().stream()
                 .filter(hold -> hold.isActiveAt(event.at()) && hold.appliesTo(cluster, currentWave))
                 .map(hold -> activity + " under the hold on " + hold.scope() + " that was set by " + hold.setBy())

@@ -1,8 +1,8 @@
 package io.convoy.history.rules;
 
+import io.convoy.history.past.GracePeriods;
 import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.ReplayedCluster;
-import io.convoy.history.past.GracePeriods;
 import io.convoy.history.past.ReplayedLeases;
 import io.convoy.history.past.ReplayedLeases.RecordedLease;
 import java.time.Instant;
@@ -28,8 +28,8 @@ final class LeaseRule implements HistoryRule {
                 };
         return state.leases().findLease(event.cluster(), kind).stream()
                 .filter(lease -> !lease.run().equals(event.runId()))
-                .map(lease -> "run " + event.runId() + " takes the " + kind + " that run " + lease.run() + " holds since "
-                        + lease.acquiredBy().describeEntry())
+                .map(lease -> "run " + event.runId() + " takes the " + kind + " that run " + lease.run()
+                        + " holds since " + lease.acquiredBy().describeEntry())
                 .toList();
     }
 
@@ -54,6 +54,7 @@ final class LeaseRule implements HistoryRule {
         }
         String message = "the " + lease.kind() + " of run " + lease.run() + ", taken by "
                 + lease.acquiredBy().describeEntry() + ", was never released, and the run is not under way";
-        return Optional.of(new Violation(lease.acquiredBy().sequence(), lease.acquiredBy().at(), lease.cluster(), name(), message));
+        return Optional.of(new Violation(
+                lease.acquiredBy().sequence(), lease.acquiredBy().at(), lease.cluster(), name(), message));
     }
 }

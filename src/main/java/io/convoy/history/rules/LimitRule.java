@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
+import io.convoy.history.past.DimensionUsage;
 import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.RecordedClusterAttributes;
 import io.convoy.history.past.RecordedLimit;
 import io.convoy.history.past.RecordedLimit.LimitUnit;
-import io.convoy.history.past.RecordedClusterAttributes;
-import io.convoy.history.past.DimensionUsage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +36,8 @@ final class LimitRule implements HistoryRule {
         return violations;
     }
 
-    private static List<String> findExceededLimits(RecordedLimit limit, RecordedClusterAttributes cluster, ReplayState state) {
+    private static List<String> findExceededLimits(
+            RecordedLimit limit, RecordedClusterAttributes cluster, ReplayState state) {
         long nodeRate = state.program().nodeRate();
         long requiredAmount = limit.amountRequiredBy(cluster, nodeRate);
         return cluster.valuesOf(limit.dimension()).stream()
@@ -50,7 +51,8 @@ final class LimitRule implements HistoryRule {
 
     private static long usedAmount(RecordedLimit limit, String value, ReplayState state) {
         return limit.amountUsedBy(
-                state.limitUsage().usageOf(limit.dimension(), value), state.program().nodeRate());
+                state.limitUsage().usageOf(limit.dimension(), value),
+                state.program().nodeRate());
     }
 
     private static String describeOtherClusters(DimensionUsage usage) {

@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
 import io.convoy.base.DurationText;
-import io.convoy.history.past.HistoryEvent;
-import io.convoy.history.past.ReplayedCluster;
 import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.RecordedWave;
+import io.convoy.history.past.ReplayedCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,8 @@ final class PilotRule implements HistoryRule {
                         .isEmpty())
                 .map(pilot -> "starts although " + pilot + ", a pilot of wave " + wave.name() + ", "
                         + settledSince(state, pilot)
-                                .map(since -> "soaks until " + DurationText.formatInstant(since.plus(wave.clusterSoak())))
+                                .map(since ->
+                                        "soaks until " + DurationText.formatInstant(since.plus(wave.clusterSoak())))
                                 .orElse("has not ended"))
                 .toList();
     }

@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
 import io.convoy.history.past.HistoryEvent;
-import io.convoy.history.past.RecordedLimit.LimitUnit;
-import io.convoy.history.past.ReplayedRun;
 import io.convoy.history.past.RecordedClusterAttributes;
 import io.convoy.history.past.RecordedDirection;
+import io.convoy.history.past.RecordedLimit.LimitUnit;
+import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,8 +34,10 @@ final class PointOfNoReturnLimitRule implements HistoryRule {
                 .filter(limit -> limit.unit() == LimitUnit.PAST_RETURN)
                 .flatMap(limit -> cluster.valuesOf(limit.dimension()).stream()
                         .filter(limit::appliesTo)
-                        .filter(value ->
-                                state.limitUsage().usageOf(limit.dimension(), value).pastNoReturnCount() >= limit.max())
+                        .filter(value -> state.limitUsage()
+                                        .usageOf(limit.dimension(), value)
+                                        .pastNoReturnCount()
+                                >= limit.max())
                         .map(value -> "passes its point of no return above the " + limit.describe(value)))
                 .toList();
     }

@@ -1,13 +1,13 @@
 package io.convoy.history.rules;
 
 import io.convoy.history.past.HistoryEvent;
-import io.convoy.history.past.ReplayedCluster;
 import io.convoy.history.past.RecordedHold;
+import io.convoy.history.past.RecordedProgram;
+import io.convoy.history.past.RecordedWave;
+import io.convoy.history.past.ReplayedCluster;
 import io.convoy.history.past.ReplayedLeases;
 import io.convoy.history.past.ReplayedLimitUsage;
-import io.convoy.history.past.RecordedProgram;
 import io.convoy.history.past.ReplayedRun;
-import io.convoy.history.past.RecordedWave;
 import io.convoy.history.program.RecordedProgramReader;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,13 +37,15 @@ final class ReplayState {
 
     void apply(HistoryEvent event) {
         switch (event.action()) {
-            case "program.changed" -> program = RecordedProgramReader.read(event.sequence(), event.detailText("document"));
+            case "program.changed" ->
+                program = RecordedProgramReader.read(event.sequence(), event.detailText("document"));
             case "inventory.imported" -> applyImport(event);
             case "wave.started", "wave.paused", "wave.aborted" -> lastEventByWave.put(event.subject(), event);
             case "hold.set" -> holds.merge(event.subject(), RecordedHold.of(event), RecordedHold::mergeWith);
             case "hold.removed" -> holds.remove(event.subject());
             case "plan.approved" -> applyApproval(event);
-            case "plan.approval-withdrawn" -> getOrCreateCluster(event.cluster()).recordWithdrawal(event);
+            case "plan.approval-withdrawn" ->
+                getOrCreateCluster(event.cluster()).recordWithdrawal(event);
             case "cluster.skipped" -> getOrCreateCluster(event.cluster()).recordSkip(event);
             case "cluster.retried" -> applyRetry(event);
             default -> {
@@ -119,16 +121,19 @@ final class ReplayState {
     }
 
     void assignToWave(ReplayedCluster cluster, String wave) {
-        cluster.assignWave(wave)
-                .ifPresent(previousWave ->
-                        clustersByAdmittedWave.getOrDefault(previousWave, new HashSet<>()).remove(cluster));
-        clustersByAdmittedWave.computeIfAbsent(wave, key -> new LinkedHashSet<>()).add(cluster);
+        cluster.assignWave(wave).ifPresent(previousWave -> clustersByAdmittedWave
+                .getOrDefault(previousWave, new HashSet<>())
+                .remove(cluster));
+        clustersByAdmittedWave
+                .computeIfAbsent(wave, key -> new LinkedHashSet<>())
+                .add(cluster);
     }
 
     private void applyImport(HistoryEvent event) {
         lastImportSequence = event.sequence();
         for (String change : List.of("changed", "removed")) {
-            event.details().path(change).forEach(name -> findCluster(name.asText()).ifPresent(ReplayedCluster::clearAttributes));
+            event.details().path(change).forEach(name -> findCluster(name.asText())
+                    .ifPresent(ReplayedCluster::clearAttributes));
         }
     }
 

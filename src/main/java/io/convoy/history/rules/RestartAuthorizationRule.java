@@ -18,13 +18,17 @@ final class RestartAuthorizationRule implements HistoryRule {
 
     @Override
     public List<String> findViolations(HistoryEvent event, ReplayState state) {
-        Optional<ReplayedCluster> cluster = state.findCluster(event.cluster()).filter(candidate -> event.hasAction(HistoryEvent.RUN_ADMITTED));
+        Optional<ReplayedCluster> cluster =
+                state.findCluster(event.cluster()).filter(candidate -> event.hasAction(HistoryEvent.RUN_ADMITTED));
         Optional<HistoryEvent> skipEvent = cluster.flatMap(ReplayedCluster::skipEvent);
         if (skipEvent.isPresent()) {
             return List.of(
                     "starts although it is skipped since " + skipEvent.get().describeEntry());
         }
-        return cluster.filter(candidate -> !candidate.isRestartAuthorized()).flatMap(ReplayedCluster::lastRunEnd).stream()
+        return cluster
+                .filter(candidate -> !candidate.isRestartAuthorized())
+                .flatMap(ReplayedCluster::lastRunEnd)
+                .stream()
                 .map(runEnd -> "starts again although it " + (runEnd.succeeded() ? "has moved" : "was rolled back")
                         + " by " + runEnd.event().describeEntry() + " and no operator has approved or retried it since")
                 .toList();

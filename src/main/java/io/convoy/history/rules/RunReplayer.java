@@ -1,11 +1,11 @@
 package io.convoy.history.rules;
 
 import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.RecordedDirection;
 import io.convoy.history.past.ReplayedCluster;
 import io.convoy.history.past.ReplayedLimitUsage;
 import io.convoy.history.past.ReplayedRun;
-import io.convoy.history.past.RecordedClusterAttributes;
-import io.convoy.history.past.RecordedDirection;
 import java.util.Optional;
 
 /** Applies the audit events of runs and their steps to the replay state. */
@@ -55,9 +55,13 @@ final class RunReplayer {
     private void applyRunEvent(HistoryEvent event, ReplayedRun run) {
         switch (event.action()) {
             case "step.begun" -> applyStepStart(event, run);
-            case "step.done" -> run.attemptsAt(event.detailText("step"), RecordedDirection.FORWARD).recordSuccess(event);
-            case "step.undone" -> run.attemptsAt(event.detailText("step"), RecordedDirection.BACK).recordSuccess(event);
-            case "step.failed" -> run.currentAttemptsAt(event.detailText("step")).recordFailure();
+            case "step.done" ->
+                run.attemptsAt(event.detailText("step"), RecordedDirection.FORWARD)
+                        .recordSuccess(event);
+            case "step.undone" ->
+                run.attemptsAt(event.detailText("step"), RecordedDirection.BACK).recordSuccess(event);
+            case "step.failed" ->
+                run.currentAttemptsAt(event.detailText("step")).recordFailure();
             case "step.gave-up", "step.limit" -> applyGiveUp(event, run);
             case "run.paused", "run.needs_attention" -> run.recordStop(event);
             case "run.running" -> run.recordResume();

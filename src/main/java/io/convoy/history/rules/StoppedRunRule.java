@@ -18,7 +18,8 @@ final class StoppedRunRule implements HistoryRule {
             return List.of();
         }
         return state.findActiveRun(event).flatMap(ReplayedRun::stoppedBy).stream()
-                .map(stoppedBy -> "begins step " + event.detailText("step") + " while its run is stopped (" + stoppedBy + ")")
+                .map(stoppedBy ->
+                        "begins step " + event.detailText("step") + " while its run is stopped (" + stoppedBy + ")")
                 .toList();
     }
 }

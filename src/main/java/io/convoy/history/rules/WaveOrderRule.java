@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
 import io.convoy.base.DurationText;
-import io.convoy.history.past.HistoryEvent;
-import io.convoy.history.past.ReplayedCluster;
 import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.RecordedWave;
+import io.convoy.history.past.ReplayedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,8 +47,8 @@ final class WaveOrderRule implements HistoryRule {
     private static String describeUnfinished(RecordedWave precedingWave, ReplayedCluster cluster) {
         Optional<Instant> since = cluster.settledSince();
         Duration soak = precedingWave.soak();
-        return since.map(end -> "wave " + precedingWave.name() + " soaks until " + DurationText.formatInstant(end.plus(soak)) + ": "
-                        + cluster.name() + " ended " + end)
+        return since.map(end -> "wave " + precedingWave.name() + " soaks until "
+                        + DurationText.formatInstant(end.plus(soak)) + ": " + cluster.name() + " ended " + end)
                 .orElse(cluster.name() + " of wave " + precedingWave.name() + ", which comes first, has not ended");
     }
 }

@@ -26,9 +26,13 @@ final class WaveRule implements HistoryRule {
         String waveName = event.detailText("wave");
         List<String> violations = new ArrayList<>();
         Optional<HistoryEvent> lastWaveEvent = state.findLastWaveEvent(waveName);
-        if (lastWaveEvent.filter(waveEvent -> waveEvent.hasAction("wave.started")).isEmpty()) {
+        if (lastWaveEvent
+                .filter(waveEvent -> waveEvent.hasAction("wave.started"))
+                .isEmpty()) {
             violations.add("starts in wave " + waveName + ", which "
-                    + lastWaveEvent.map(waveEvent -> "has been stopped since " + waveEvent.describeEntry() + " (" + waveEvent.action() + ")")
+                    + lastWaveEvent
+                            .map(waveEvent -> "has been stopped since " + waveEvent.describeEntry() + " ("
+                                    + waveEvent.action() + ")")
                             .orElse("was never started"));
         }
         Optional<RecordedWave> assignedWave = state.program().findWaveOf(RecordedClusterAttributes.of(event));

@@ -29,8 +29,8 @@ public final class ConfiguredSecretReferences {
      */
     public static SecretReference parse(String propertyName, String text) {
         if (!SecretReference.isValid(text)) {
-            throw new IllegalStateException(
-                    propertyName + " is not a reference to a secret: write env:NAME or file:/path, never the secret itself");
+            throw new IllegalStateException(propertyName
+                    + " is not a reference to a secret: write env:NAME or file:/path, never the secret itself");
         }
         return new SecretReference(text);
     }

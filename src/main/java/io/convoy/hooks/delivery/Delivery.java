@@ -43,17 +43,20 @@ public record Delivery(
      * @param status the HTTP status; empty if there was no response
      * @param responseText the receiver's text, truncated, or the reason why there was no usable response
      */
-    public record DeliveryResult(Duration duration, Optional<Integer> status, DeliveryVerdict verdict, String responseText) {
+    public record DeliveryResult(
+            Duration duration, Optional<Integer> status, DeliveryVerdict verdict, String responseText) {
 
         static DeliveryResult of(Duration duration, WebhookAnswer answer) {
             if (answer instanceof WebhookAnswer.Agreed agreed) {
                 return new DeliveryResult(duration, Optional.of(agreed.status()), DeliveryVerdict.AGREED, "");
             }
             if (answer instanceof WebhookAnswer.NotYet notYet) {
-                return new DeliveryResult(duration, Optional.of(notYet.status()), DeliveryVerdict.NOT_YET, notYet.reason());
+                return new DeliveryResult(
+                        duration, Optional.of(notYet.status()), DeliveryVerdict.NOT_YET, notYet.reason());
             }
             if (answer instanceof WebhookAnswer.Refused refused) {
-                return new DeliveryResult(duration, Optional.of(refused.status()), DeliveryVerdict.REFUSED, refused.responseText());
+                return new DeliveryResult(
+                        duration, Optional.of(refused.status()), DeliveryVerdict.REFUSED, refused.responseText());
             }
             WebhookAnswer.Failed failed = (WebhookAnswer.Failed) answer;
             return new DeliveryResult(duration, failed.status(), DeliveryVerdict.FAILED, failed.reason());

@@ -18,7 +18,8 @@ public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
     public Delivery recordStart(HookReceiver receiver, HookEvent event, Instant now) {
         long previousAttempts = count(
                 "message = ?1 and receiver = ?2", event.id(), receiver.url().value());
-        DeliveryRow row = new DeliveryRow(receiver, event, (int) previousAttempts + 1, now.truncatedTo(ChronoUnit.MICROS));
+        DeliveryRow row =
+                new DeliveryRow(receiver, event, (int) previousAttempts + 1, now.truncatedTo(ChronoUnit.MICROS));
         persist(row);
         return row.toDelivery();
     }
@@ -35,7 +36,9 @@ public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
      */
     @Transactional
     public List<Delivery> listByRun(RunId run, long beforeNumber, int limit) {
-        return find("run = ?1 and number < ?2 order by number desc", run.value(), beforeNumber).range(0, limit - 1).stream()
+        return find("run = ?1 and number < ?2 order by number desc", run.value(), beforeNumber)
+                .range(0, limit - 1)
+                .stream()
                 .map(DeliveryRow::toDelivery)
                 .toList();
     }

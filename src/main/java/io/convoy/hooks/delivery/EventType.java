@@ -56,7 +56,8 @@ public enum EventType {
      * {@code .*}.
      */
     public boolean matches(String pattern) {
-        boolean matchesPrefix = pattern.endsWith(".*") && wireName().startsWith(pattern.substring(0, pattern.length() - 1));
+        boolean matchesPrefix =
+                pattern.endsWith(".*") && wireName().startsWith(pattern.substring(0, pattern.length() - 1));
         return matchesPrefix || pattern.equals("*") || pattern.equals(wireName());
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.hooks.delivery;
 
 import io.convoy.base.DurationText;
-import io.convoy.hooks.delivery.HookReply.Response;
 import io.convoy.hooks.delivery.HookReply.NoResponse;
+import io.convoy.hooks.delivery.HookReply.Response;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.nio.charset.StandardCharsets;

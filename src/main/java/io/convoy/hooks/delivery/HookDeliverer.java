@@ -32,7 +32,8 @@ public class HookDeliverer {
         HookReply reply = sender.send(receiver, event);
         Instant now = clock.instant();
         WebhookAnswer answer = parser.parse(reply, now);
-        deliveryStore.recordResult(delivery, Delivery.DeliveryResult.of(Duration.between(delivery.sentAt(), now), answer));
+        deliveryStore.recordResult(
+                delivery, Delivery.DeliveryResult.of(Duration.between(delivery.sentAt(), now), answer));
         return answer;
     }
 }

@@ -102,6 +102,8 @@ public class HookSender {
     }
 
     private String readSecret(SecretReference reference, Map<String, String> environment) {
-        return configuredReferences.contains(reference) ? reference.readAsConfigured(environment) : reference.read(environment);
+        return configuredReferences.contains(reference)
+                ? reference.readAsConfigured(environment)
+                : reference.read(environment);
     }
 }

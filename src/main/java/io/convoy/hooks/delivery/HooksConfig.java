@@ -52,11 +52,14 @@ public interface HooksConfig {
     /** One subscriber. See {@link io.convoy.hooks.subscriptions.HookSubscription} for the meaning of its properties. */
     interface SubscriberConfig {
 
-        /** A reference to the URL of a subscriber to events. */ String url();
+        /** A reference to the URL of a subscriber to events. */
+        String url();
 
-        /** The events that the subscriber receives, such as {@code run.succeeded} or {@code run.*}. */ @WithDefault("*")
+        /** The events that the subscriber receives, such as {@code run.succeeded} or {@code run.*}. */
+        @WithDefault("*")
         List<String> events();
 
-/** A reference to the keys that sign its events; without it, {@code convoy.hooks.secret} is used. */ Optional<String> secret();
+        /** A reference to the keys that sign its events; without it, {@code convoy.hooks.secret} is used. */
+        Optional<String> secret();
     }
 }

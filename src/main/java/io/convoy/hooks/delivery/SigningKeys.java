@@ -44,8 +44,8 @@ final class SigningKeys {
     private static SecretKeySpec parseKey(String text) {
         byte[] key = text.startsWith(PREFIX) ? decodeOrEmpty(text.substring(PREFIX.length())) : new byte[0];
         if (key.length < MIN_KEY_BYTES || key.length > MAX_KEY_BYTES) {
-            throw new IllegalArgumentException("a signing key is " + PREFIX + " and the Base64 of " + MIN_KEY_BYTES + " to "
-                    + MAX_KEY_BYTES + " random bytes; several are separated by white space");
+            throw new IllegalArgumentException("a signing key is " + PREFIX + " and the Base64 of " + MIN_KEY_BYTES
+                    + " to " + MAX_KEY_BYTES + " random bytes; several are separated by white space");
         }
         return new SecretKeySpec(key, ALGORITHM);
     }
@@ -69,7 +69,9 @@ final class SigningKeys {
      */
     String sign(String id, Instant timestamp, byte[] body) {
         byte[] prefix = (id + "." + timestamp.getEpochSecond() + ".").getBytes(StandardCharsets.UTF_8);
-        return keys.stream().map(key -> "v1," + computeSignature(key, prefix, body)).collect(Collectors.joining(" "));
+        return keys.stream()
+                .map(key -> "v1," + computeSignature(key, prefix, body))
+                .collect(Collectors.joining(" "));
     }
 
     private static String computeSignature(SecretKeySpec key, byte[] prefix, byte[] body) {

@@ -44,14 +44,17 @@ public final class WebhookAnswerParser {
         if (status / 100 == 2) {
             return interpretSuccess();
         }
-        boolean isBusy = status == 503 && RetryAfterParser.parse(reply, body, now).isPresent();
+        boolean isBusy =
+                status == 503 && RetryAfterParser.parse(reply, body, now).isPresent();
         if (isBusy || status == 425 || status == 429) {
             return notYet();
         }
         if (status / 100 == 3) {
             return new Refused(status, "it answered with a redirect, which Convoy does not follow: use the final URL");
         }
-        return status / 100 == 4 && status != 408 ? new Refused(status, extractReason()) : failed("it answered " + status);
+        return status / 100 == 4 && status != 408
+                ? new Refused(status, extractReason())
+                : failed("it answered " + status);
     }
 
     /**

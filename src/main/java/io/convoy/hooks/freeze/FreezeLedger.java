@@ -113,7 +113,10 @@ class FreezeLedger {
     boolean beginRelease(ClusterName cluster, RunId run) {
         lock.lockPermits(cluster);
         Optional<SchemaFreeze> runFreeze = freezes.findByCluster(cluster).filter(freeze -> freeze.belongsTo(run));
-        runFreeze.filter(freeze -> !freeze.isReleasing()).map(SchemaFreeze::asReleasing).ifPresent(freezes::updateState);
+        runFreeze
+                .filter(freeze -> !freeze.isReleasing())
+                .map(SchemaFreeze::asReleasing)
+                .ifPresent(freezes::updateState);
         return runFreeze.isPresent();
     }
 
@@ -123,7 +126,11 @@ class FreezeLedger {
         lock.lockPermits(cluster);
         freezes.remove(requireFreeze(cluster, run));
         originals.deleteAllExcept(cluster, unreachableNodes);
-        recordAudit("schema-freeze.released", cluster, run, Map.of("why", reason, "notReached", List.copyOf(unreachableNodes)));
+        recordAudit(
+                "schema-freeze.released",
+                cluster,
+                run,
+                Map.of("why", reason, "notReached", List.copyOf(unreachableNodes)));
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.convoy.hooks.freeze;
 
 import io.convoy.base.DurationText;
-import io.convoy.hooks.permits.Permit;
 import io.convoy.base.Plurals;
+import io.convoy.hooks.permits.Permit;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,8 +30,8 @@ public sealed interface FreezeProgress {
         }
 
         private static String describe(Permit permit) {
-            return permit.holder() + " until " + DurationText.formatInstant(permit.expiresAt()) + " for '" + permit.purpose()
-                    + "'";
+            return permit.holder() + " until " + DurationText.formatInstant(permit.expiresAt()) + " for '"
+                    + permit.purpose() + "'";
         }
     }
 
@@ -60,7 +60,8 @@ public sealed interface FreezeProgress {
 
         @Override
         public String describe() {
-            return Plurals.format(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: " + describeNodes(nodes);
+            return Plurals.format(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: "
+                    + describeNodes(nodes);
         }
     }
 
@@ -96,7 +97,8 @@ public sealed interface FreezeProgress {
         public String describe() {
             return unreachableNodes.isEmpty()
                     ? "Every node has its original settings again"
-                    : "Every reachable node has its original settings again; not reachable: " + describeNodes(unreachableNodes);
+                    : "Every reachable node has its original settings again; not reachable: "
+                            + describeNodes(unreachableNodes);
         }
     }
 

@@ -22,7 +22,11 @@ public class FreezeReconciler {
     private final ClusterLock lock;
 
     FreezeReconciler(
-            FreezeLedger ledger, GuardrailManager guardrails, SchemaFreezes freezes, OriginalGuardrailStore originals, ClusterLock lock) {
+            FreezeLedger ledger,
+            GuardrailManager guardrails,
+            SchemaFreezes freezes,
+            OriginalGuardrailStore originals,
+            ClusterLock lock) {
         this.ledger = ledger;
         this.guardrails = guardrails;
         this.freezes = freezes;
@@ -59,7 +63,8 @@ public class FreezeReconciler {
         List<SchemaFreeze> enforcedFreezes = ledger.findFreeze(cluster.name()).stream()
                 .filter(freeze -> freeze.state() == FreezeState.ENFORCED)
                 .toList();
-        List<String> unguardedNodes = enforcedFreezes.isEmpty() ? List.of() : listUnguardedNodes(guardrails.readGuardrails(cluster));
+        List<String> unguardedNodes =
+                enforcedFreezes.isEmpty() ? List.of() : listUnguardedNodes(guardrails.readGuardrails(cluster));
         if (!unguardedNodes.isEmpty()) {
             SchemaFreeze freeze = enforcedFreezes.get(0);
             List<String> stillUnguardedNodes = listUnguardedNodes(guardrails.enforceFreeze(cluster, freeze.run()));
@@ -69,15 +74,21 @@ public class FreezeReconciler {
     }
 
     private static List<String> listUnguardedNodes(List<NodeGuardrails> nodeStates) {
-        return nodeStates.stream().filter(NodeGuardrails::allowsDrops).map(NodeGuardrails::node).toList();
+        return nodeStates.stream()
+                .filter(NodeGuardrails::allowsDrops)
+                .map(NodeGuardrails::node)
+                .toList();
     }
 
-    private void reportReapplied(ClusterName cluster, SchemaFreeze freeze, List<String> unguardedNodes, List<String> stillUnguardedNodes) {
-        List<String> guardedNodes =
-                unguardedNodes.stream().filter(node -> !stillUnguardedNodes.contains(node)).toList();
+    private void reportReapplied(
+            ClusterName cluster, SchemaFreeze freeze, List<String> unguardedNodes, List<String> stillUnguardedNodes) {
+        List<String> guardedNodes = unguardedNodes.stream()
+                .filter(node -> !stillUnguardedNodes.contains(node))
+                .toList();
         if (!guardedNodes.isEmpty()) {
             ledger.recordReapplied(cluster, freeze.run(), guardedNodes);
-            LOG.infof("Froze the schema of cluster %s again on %s, which had restarted or joined", cluster, guardedNodes);
+            LOG.infof(
+                    "Froze the schema of cluster %s again on %s, which had restarted or joined", cluster, guardedNodes);
         }
         if (!stillUnguardedNodes.isEmpty()) {
             LOG.errorf("The schema of cluster %s is frozen, but %s do not refuse drops", cluster, stillUnguardedNodes);

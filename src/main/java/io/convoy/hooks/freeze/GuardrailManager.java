@@ -53,7 +53,8 @@ class GuardrailManager {
 
     private GuardrailRestoreResult restoreOriginals(Cluster cluster, List<GuardrailSetting> storedOriginals) {
         SchemaGuard guard = requireGuard(cluster);
-        List<GuardrailSetting> targetSettings = GuardrailRestorePlanner.settingsToRestore(storedOriginals, guard.readGuardrails(cluster));
+        List<GuardrailSetting> targetSettings =
+                GuardrailRestorePlanner.settingsToRestore(storedOriginals, guard.readGuardrails(cluster));
         return GuardrailRestoreResult.of(targetSettings, guard.restore(cluster, targetSettings));
     }
 
@@ -71,7 +72,9 @@ class GuardrailManager {
         List<GuardrailSetting> targetSettings = storedOriginals.stream()
                 .filter(setting -> stillFrozenNodes.contains(setting.node()))
                 .toList();
-        return GuardrailRestoreResult.of(targetSettings, targetSettings.isEmpty() ? guard.readGuardrails(cluster) : guard.restore(cluster, targetSettings));
+        return GuardrailRestoreResult.of(
+                targetSettings,
+                targetSettings.isEmpty() ? guard.readGuardrails(cluster) : guard.restore(cluster, targetSettings));
     }
 
     private SchemaGuard requireGuard(Cluster cluster) {

@@ -17,13 +17,16 @@ final class GuardrailRestorePlanner {
      * Returns the stored original settings. A frozen node without any gets those of the other nodes; it joined or came
      * back between reading the originals and enforcing the freeze.
      */
-    static List<GuardrailSetting> settingsToRestore(List<GuardrailSetting> storedOriginals, List<NodeGuardrails> nodeStates) {
-        Set<String> knownNodes = storedOriginals.stream().map(GuardrailSetting::node).collect(Collectors.toSet());
+    static List<GuardrailSetting> settingsToRestore(
+            List<GuardrailSetting> storedOriginals, List<NodeGuardrails> nodeStates) {
+        Set<String> knownNodes =
+                storedOriginals.stream().map(GuardrailSetting::node).collect(Collectors.toSet());
         Map<String, String> fallbackValues = firstValueByName(storedOriginals);
         List<GuardrailSetting> settings = new ArrayList<>(storedOriginals);
         nodeStates.stream()
                 .filter(node -> node.enforced() && !knownNodes.contains(node.node()))
-                .forEach(node -> fallbackValues.forEach((name, value) -> settings.add(new GuardrailSetting(node.node(), name, value))));
+                .forEach(node -> fallbackValues.forEach(
+                        (name, value) -> settings.add(new GuardrailSetting(node.node(), name, value))));
         return List.copyOf(settings);
     }
 

@@ -22,8 +22,12 @@ record GuardrailRestoreResult(List<NodeGuardrails> unrestored, List<NodeGuardrai
     static GuardrailRestoreResult of(List<GuardrailSetting> targetSettings, List<NodeGuardrails> nodeStates) {
         Set<GuardrailSetting> expected = Set.copyOf(targetSettings);
         return new GuardrailRestoreResult(
-                nodeStates.stream().filter(node -> hasWrongSettings(node, expected)).toList(),
-                nodeStates.stream().filter(node -> node.unreachableReason().isPresent()).toList());
+                nodeStates.stream()
+                        .filter(node -> hasWrongSettings(node, expected))
+                        .toList(),
+                nodeStates.stream()
+                        .filter(node -> node.unreachableReason().isPresent())
+                        .toList());
     }
 
     private static boolean hasWrongSettings(NodeGuardrails node, Set<GuardrailSetting> expected) {

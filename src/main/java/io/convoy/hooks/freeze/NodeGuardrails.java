@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param settings each guardrail with its current value; empty if the node is unreachable
  * @param unreachableReason why the node could not be read; empty if it was read
  */
-public record NodeGuardrails(String node, boolean enforced, List<GuardrailSetting> settings, Optional<String> unreachableReason) {
+public record NodeGuardrails(
+        String node, boolean enforced, List<GuardrailSetting> settings, Optional<String> unreachableReason) {
 
     public NodeGuardrails {
         settings = List.copyOf(settings);

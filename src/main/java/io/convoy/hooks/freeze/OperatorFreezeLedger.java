@@ -44,21 +44,28 @@ class OperatorFreezeLedger {
     /** Stores a freeze, replacing any existing one. No permit is granted or renewed after this method returns. */
     OperatorFreeze setFreeze(ClusterName cluster, String reason, Instant until, Actor actor) {
         lock.lockPermits(cluster);
-        Optional<Instant> enforcedAt =
-                store.findByCluster(cluster).filter(existing -> !existing.isExpired(now())).flatMap(OperatorFreeze::enforcedAt);
+        Optional<Instant> enforcedAt = store.findByCluster(cluster)
+                .filter(existing -> !existing.isExpired(now()))
+                .flatMap(OperatorFreeze::enforcedAt);
         OperatorFreeze freeze = new OperatorFreeze(cluster, reason, until, actor, now(), enforcedAt);
         store.save(freeze);
         audit.record(
-                actor, "operator-freeze.set", "cluster:" + cluster, Map.of("reason", reason, "until", until.toString()));
+                actor,
+                "operator-freeze.set",
+                "cluster:" + cluster,
+                Map.of("reason", reason, "until", until.toString()));
         return freeze;
     }
 
     void markEnforced(ClusterName cluster, int nodeCount) {
         lock.lockPermits(cluster);
-        store.findByCluster(cluster).filter(freeze -> freeze.enforcedAt().isEmpty()).ifPresent(freeze -> {
-            store.save(freeze.withEnforcedAt(now()));
-            audit.record(Actor.CONVOY, "operator-freeze.enforced", "cluster:" + cluster, Map.of("nodes", nodeCount));
-        });
+        store.findByCluster(cluster)
+                .filter(freeze -> freeze.enforcedAt().isEmpty())
+                .ifPresent(freeze -> {
+                    store.save(freeze.withEnforcedAt(now()));
+                    audit.record(
+                            Actor.CONVOY, "operator-freeze.enforced", "cluster:" + cluster, Map.of("nodes", nodeCount));
+                });
     }
 
     /** Moves the end of the freeze to now. */

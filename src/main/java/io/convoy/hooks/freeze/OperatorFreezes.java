@@ -72,7 +72,8 @@ public class OperatorFreezes {
             throw Refusal.conflict("Convoy can freeze only the schema of a Cassandra cluster; " + cluster.name()
                     + " is a " + cluster.kind().word() + " cluster");
         }
-        OperatorFreeze freeze = ledger.setFreeze(cluster.name(), reason.strip(), until.truncatedTo(ChronoUnit.MILLIS), actor);
+        OperatorFreeze freeze =
+                ledger.setFreeze(cluster.name(), reason.strip(), until.truncatedTo(ChronoUnit.MILLIS), actor);
         tryToReconcile(cluster);
         return find(cluster.name()).orElse(freeze);
     }

@@ -35,7 +35,8 @@ public class ClusterLock {
 
     /** Locks the cluster's permits and freeze until the caller's transaction ends. */
     public void lockPermits(ClusterName cluster) {
-        entityManager.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
+        entityManager
+                .createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
                 .setParameter("key", "convoy/freeze-book/" + cluster)
                 .getSingleResult();
     }
@@ -46,9 +47,11 @@ public class ClusterLock {
      */
     public <T> T withNodeLock(ClusterName cluster, Callable<T> action) {
         return inTransaction(() -> {
-            entityManager.createNativeQuery("set local lock_timeout = " + LOCK_TIMEOUT.toMillis())
+            entityManager
+                    .createNativeQuery("set local lock_timeout = " + LOCK_TIMEOUT.toMillis())
                     .executeUpdate();
-            entityManager.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
+            entityManager
+                    .createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
                     .setParameter("key", nodeLockKey(cluster))
                     .getSingleResult();
             return action.call();

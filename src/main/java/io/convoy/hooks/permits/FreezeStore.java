@@ -1,9 +1,9 @@
 package io.convoy.hooks.permits;
 
+import io.convoy.base.ClusterName;
 import io.convoy.database.PartialReadResult;
 import io.convoy.database.Unreadable;
 import io.convoy.database.UnreadableRowSource;
-import io.convoy.base.ClusterName;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -56,7 +56,8 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
     }
 
     private PartialReadResult<SchemaFreeze> readAllRows() {
-        return PartialReadResult.readRows("freeze", list("order by cluster").stream(), row -> row.cluster, FreezeRow::toFreeze);
+        return PartialReadResult.readRows(
+                "freeze", list("order by cluster").stream(), row -> row.cluster, FreezeRow::toFreeze);
     }
 
     public void insert(SchemaFreeze freeze) {

@@ -23,7 +23,10 @@ public class SchemaPermissions {
     private final HooksConfig config;
 
     SchemaPermissions(
-            FreezeStore freezes, OperatorFreezeStore operatorFreezes, RunRestrictions runRestrictions, HooksConfig config) {
+            FreezeStore freezes,
+            OperatorFreezeStore operatorFreezes,
+            RunRestrictions runRestrictions,
+            HooksConfig config) {
         this.freezes = freezes;
         this.operatorFreezes = operatorFreezes;
         this.runRestrictions = runRestrictions;
@@ -32,10 +35,12 @@ public class SchemaPermissions {
 
     @Transactional
     public SchemaPermission permissionFor(ClusterName cluster) {
-        Optional<String> runReason =
-                freezes.findByCluster(cluster).map(SchemaPermissions::describe).or(() -> runRestrictions.findReason(cluster));
+        Optional<String> runReason = freezes.findByCluster(cluster)
+                .map(SchemaPermissions::describe)
+                .or(() -> runRestrictions.findReason(cluster));
         Optional<String> operatorReason = operatorFreezes.findByCluster(cluster).map(SchemaPermissions::describe);
-        String reasons = Stream.concat(runReason.stream(), operatorReason.stream()).collect(Collectors.joining(". "));
+        String reasons =
+                Stream.concat(runReason.stream(), operatorReason.stream()).collect(Collectors.joining(". "));
         return reasons.isEmpty() ? SchemaPermission.ALLOWED : SchemaPermission.refused(reasons, config.retryAfter());
     }
 
@@ -49,7 +54,8 @@ public class SchemaPermissions {
     }
 
     private static String describe(SchemaFreeze freeze) {
-        return "Schema changes are frozen since " + DurationText.formatInstant(freeze.requestedAt()) + ": " + freeze.reason();
+        return "Schema changes are frozen since " + DurationText.formatInstant(freeze.requestedAt()) + ": "
+                + freeze.reason();
     }
 
     private static String describe(OperatorFreeze freeze) {

@@ -130,8 +130,9 @@ public class SchemaPermits {
         Optional<PermitRow> row = permits.findRow(cluster, id);
         row.filter(existing -> !existing.isOpen(now()) || !existing.purpose.equals(purpose.strip()))
                 .ifPresent(existing -> {
-                    throw Refusal.conflict("Permit " + id + " was granted to this request before, for '" + existing.purpose
-                            + "' until " + existing.expiresAt + ": use a separate key for each permit");
+                    throw Refusal.conflict(
+                            "Permit " + id + " was granted to this request before, for '" + existing.purpose
+                                    + "' until " + existing.expiresAt + ": use a separate key for each permit");
                 });
         return row.map(PermitRow::toPermit);
     }
@@ -164,7 +165,8 @@ public class SchemaPermits {
         if (timeToLive.compareTo(MIN_TIME_TO_LIVE) < 0 || timeToLive.compareTo(MAX_TIME_TO_LIVE) > 0) {
             throw Refusal.invalidAt(
                     "/ttl",
-                    "A permit lasts from " + DurationText.format(MIN_TIME_TO_LIVE) + " to " + DurationText.format(MAX_TIME_TO_LIVE) + ", not "
+                    "A permit lasts from " + DurationText.format(MIN_TIME_TO_LIVE) + " to "
+                            + DurationText.format(MAX_TIME_TO_LIVE) + ", not "
                             + DurationText.format(timeToLive)
                             + ": ask for the time that one drop takes, and renew the permit if needed");
         }

@@ -1,8 +1,8 @@
 package io.convoy.hooks.subscriptions;
 
 import io.convoy.base.SecretReference;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,10 @@ class EventMonitor {
     private final KeyedTasks<SecretReference> tasks;
 
     EventMonitor(
-            Subscribers subscribers, EventSender sender, ForbiddenSubscribers forbiddenSubscribers, KeyedTasksFactory tasksFactory) {
+            Subscribers subscribers,
+            EventSender sender,
+            ForbiddenSubscribers forbiddenSubscribers,
+            KeyedTasksFactory tasksFactory) {
         this.subscribers = subscribers;
         this.sender = sender;
         this.forbiddenSubscribers = forbiddenSubscribers;
@@ -33,6 +36,9 @@ class EventMonitor {
             concurrentExecution = ConcurrentExecution.SKIP)
     void deliverDueEvents() {
         forbiddenSubscribers.logOnce();
-        subscribers.listSubscriptions().forEach(subscription -> tasks.submitIfIdle(subscription.url(), () -> sender.deliverDueEvents(subscription)));
+        subscribers
+                .listSubscriptions()
+                .forEach(subscription ->
+                        tasks.submitIfIdle(subscription.url(), () -> sender.deliverDueEvents(subscription)));
     }
 }

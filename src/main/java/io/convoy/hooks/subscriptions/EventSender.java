@@ -1,9 +1,9 @@
 package io.convoy.hooks.subscriptions;
 
-import io.convoy.hooks.delivery.WebhookAnswerParser;
 import io.convoy.hooks.delivery.HookDeliverer;
 import io.convoy.hooks.delivery.HookEvent;
 import io.convoy.hooks.delivery.WebhookAnswer;
+import io.convoy.hooks.delivery.WebhookAnswerParser;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import org.jboss.logging.Logger;
@@ -40,7 +40,8 @@ class EventSender {
     private WebhookAnswer sendEvents(SubscriberLedger.Claim claim) {
         WebhookAnswer answer = new WebhookAnswer.Agreed(0);
         for (HookEvent event : claim.events()) {
-            answer = deliverer.deliver(claim.subscription().receiver(), event, WebhookAnswerParser::parseAcknowledgement);
+            answer = deliverer.deliver(
+                    claim.subscription().receiver(), event, WebhookAnswerParser::parseAcknowledgement);
             if (!(answer instanceof WebhookAnswer.Agreed)) {
                 LOG.warnf(
                         "Subscriber %s did not accept event %s; Convoy sends it again later, and following events wait",

@@ -24,8 +24,8 @@ class SubscriberBacklogReader {
     @Transactional
     SubscriberReport createReport(HookSubscription subscription) {
         Optional<SubscriberRow> row = store.find(subscription);
-        List<Instant> pendingTimes =
-                row.map(subscriber -> listPendingEventTimes(subscription, subscriber.position)).orElse(List.of());
+        List<Instant> pendingTimes = row.map(subscriber -> listPendingEventTimes(subscription, subscriber.position))
+                .orElse(List.of());
         return new SubscriberReport(
                 subscription.url().value(),
                 subscription.events(),

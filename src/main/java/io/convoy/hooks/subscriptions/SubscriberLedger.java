@@ -84,7 +84,8 @@ class SubscriberLedger {
      */
     @Transactional(TxType.REQUIRES_NEW)
     boolean settleClaim(Claim claim, WebhookAnswer answer) {
-        Optional<SubscriberRow> row = store.findAndLock(claim.subscription()).filter(lockedRow -> lockedRow.version == claim.version());
+        Optional<SubscriberRow> row =
+                store.findAndLock(claim.subscription()).filter(lockedRow -> lockedRow.version == claim.version());
         row.ifPresent(lockedRow -> recordAnswer(lockedRow, claim, answer));
         return row.isPresent();
     }

@@ -1,8 +1,8 @@
 package io.convoy.hooks.subscriptions;
 
+import io.convoy.base.SecretReference;
 import io.convoy.database.Unreadable;
 import io.convoy.database.UnreadableRowSource;
-import io.convoy.base.SecretReference;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.LockModeType;

@@ -21,7 +21,11 @@ public class Subscribers {
     private final SubscriberLedger ledger;
     private final AuditLog audit;
 
-    Subscribers(Instance<SubscriptionSource> sources, SubscriberBacklogReader backlogs, SubscriberLedger ledger, AuditLog audit) {
+    Subscribers(
+            Instance<SubscriptionSource> sources,
+            SubscriberBacklogReader backlogs,
+            SubscriberLedger ledger,
+            AuditLog audit) {
         this.sources = sources;
         this.backlogs = backlogs;
         this.ledger = ledger;
@@ -54,7 +58,8 @@ public class Subscribers {
                 .filter(candidate -> candidate.url().value().equals(receiver))
                 .findFirst()
                 .orElseThrow(() -> Refusal.notFound("There is no subscriber '" + receiver + "'"));
-        long position = after.or(() -> backlogs.createReport(subscription).position()).orElse(0L);
+        long position =
+                after.or(() -> backlogs.createReport(subscription).position()).orElse(0L);
         ledger.redeliverAfter(subscription, position);
         audit.record(actor, "subscriber.told-again", "subscriber:" + receiver, Map.of("after", position));
         return backlogs.createReport(subscription);

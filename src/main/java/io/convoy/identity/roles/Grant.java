@@ -7,7 +7,8 @@ public record Grant(Role role, Scope scope) {
         int separatorIndex = text.indexOf('@');
         return separatorIndex < 0
                 ? new Grant(Role.parse(text), Scope.EVERYTHING)
-                : new Grant(Role.parse(text.substring(0, separatorIndex)), new Scope(text.substring(separatorIndex + 1)));
+                : new Grant(
+                        Role.parse(text.substring(0, separatorIndex)), new Scope(text.substring(separatorIndex + 1)));
     }
 
     @Override

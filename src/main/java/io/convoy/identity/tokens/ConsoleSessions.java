@@ -28,7 +28,12 @@ public class ConsoleSessions {
     private final AuditLog audit;
     private final Clock clock;
 
-    ConsoleSessions(SessionStore store, TokenHolders holders, UnknownTokenLimiter unknownTokenLimiter, AuditLog audit, Clock clock) {
+    ConsoleSessions(
+            SessionStore store,
+            TokenHolders holders,
+            UnknownTokenLimiter unknownTokenLimiter,
+            AuditLog audit,
+            Clock clock) {
         this.store = store;
         this.holders = holders;
         this.unknownTokenLimiter = unknownTokenLimiter;
@@ -44,8 +49,8 @@ public class ConsoleSessions {
      */
     @Transactional
     public Optional<String> signIn(String token, String address) {
-        Optional<TokenHolder> holder =
-                holders.findInFile(token).or(() -> TokenText.parse(token).flatMap(tokenText -> unknownTokenLimiter.findHolder(tokenText, address)));
+        Optional<TokenHolder> holder = holders.findInFile(token).or(() -> TokenText.parse(token)
+                .flatMap(tokenText -> unknownTokenLimiter.findHolder(tokenText, address)));
         if (holder.isEmpty()) {
             unknownTokenLimiter.recordFailedAttempt(address);
             return Optional.empty();
@@ -54,7 +59,8 @@ public class ConsoleSessions {
         RANDOM.nextBytes(keyBytes);
         String key = HexFormat.of().formatHex(keyBytes);
         store.delete("expiresAt < ?1", clock.instant());
-        store.persist(new SessionRow(hashToHex(key), hashToHex(token), clock.instant().plus(LIFETIME)));
+        store.persist(
+                new SessionRow(hashToHex(key), hashToHex(token), clock.instant().plus(LIFETIME)));
         audit.record(holder.get().actor(), "access.signed-in", "access", Map.of("from", address));
         return Optional.of(key);
     }

@@ -42,7 +42,8 @@ public class TokenHolders {
 
     /** Returns the holders of all currently valid tokens. */
     public List<TokenHolder> listHolders() {
-        return Stream.concat(file.stream().flatMap(tokens -> tokens.holders().stream()), storedTokens.listHolders().stream())
+        return Stream.concat(
+                        file.stream().flatMap(tokens -> tokens.holders().stream()), storedTokens.listHolders().stream())
                 .toList();
     }
 }

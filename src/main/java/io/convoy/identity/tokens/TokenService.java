@@ -48,7 +48,8 @@ public class TokenService {
         Instant now = now();
         request.requireNotExpired(now);
         TokenText text = TokenText.generateForId(TokenText.newId());
-        Token token = new Token(text.id(), request.name(), request.grants(), actor, now, request.expiresAt(), Optional.empty());
+        Token token = new Token(
+                text.id(), request.name(), request.grants(), actor, now, request.expiresAt(), Optional.empty());
         store.persist(new TokenRow(token, text));
         recordAudit("token.created", token, actor);
         return new Token.Issued(token, text);

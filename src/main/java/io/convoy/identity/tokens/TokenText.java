@@ -44,7 +44,8 @@ public final class TokenText {
     public static Optional<TokenText> parse(String text) {
         Matcher matcher = SYNTAX.matcher(text);
         int checksumStart = text.length() - CHECKSUM_LENGTH;
-        return matcher.matches() && computeChecksum(text.substring(0, checksumStart)).equals(text.substring(checksumStart))
+        return matcher.matches()
+                        && computeChecksum(text.substring(0, checksumStart)).equals(text.substring(checksumStart))
                 ? Optional.of(new TokenText(matcher.group(1), text))
                 : Optional.empty();
     }

@@ -64,14 +64,16 @@ final class TokensFile {
         String name = colon < 0 ? "" : line.substring(0, colon);
         String[] fields = line.substring(colon + 1).split("\\s+");
         if (!ActorNames.isValid(name) || fields[0].length() < MIN_TOKEN_LENGTH) {
-            throw new IllegalArgumentException(location + ": write name:token, the name of " + ActorNames.SYNTAX_DESCRIPTION
-                    + ", the token of at least " + MIN_TOKEN_LENGTH + " characters");
+            throw new IllegalArgumentException(location + ": write name:token, the name of "
+                    + ActorNames.SYNTAX_DESCRIPTION + ", the token of at least " + MIN_TOKEN_LENGTH + " characters");
         }
         Actor actor = new Actor(name);
         if (hashes.keySet().stream().anyMatch(holder -> holder.actor().equals(actor))) {
             throw new IllegalArgumentException(location + ": the name " + name + " is already used");
         }
-        hashes.put(new TokenHolder(actor, parseGrants(List.of(fields).subList(1, fields.length), location)), TokenText.sha256(fields[0]));
+        hashes.put(
+                new TokenHolder(actor, parseGrants(List.of(fields).subList(1, fields.length), location)),
+                TokenText.sha256(fields[0]));
     }
 
     /**

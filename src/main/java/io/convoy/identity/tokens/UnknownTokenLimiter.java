@@ -49,7 +49,9 @@ public class UnknownTokenLimiter {
     UnknownTokenLimiter(TokenService tokens, AuditLog audit, Clock clock) {
         this.tokens = tokens;
         this.audit = audit;
-        this.attemptsByAddress = newCacheBuilder(WINDOW, clock).maximumSize(MAX_TRACKED_ADDRESSES).build();
+        this.attemptsByAddress = newCacheBuilder(WINDOW, clock)
+                .maximumSize(MAX_TRACKED_ADDRESSES)
+                .build();
         this.tokenIds = newCacheBuilder(ID_CACHE_TTL, clock).build(key -> tokens.listIds());
         this.auditedAddresses = newCacheBuilder(AUDIT_PERIOD, clock).build();
     }
@@ -65,7 +67,8 @@ public class UnknownTokenLimiter {
      * is not in the cache.
      */
     public Optional<TokenHolder> findHolder(TokenText token, String address) {
-        boolean shouldLookUp = !hasTooManyAttempts(address) || tokenIds.get("all").contains(token.id());
+        boolean shouldLookUp =
+                !hasTooManyAttempts(address) || tokenIds.get("all").contains(token.id());
         return shouldLookUp ? tokens.findHolder(token) : Optional.empty();
     }
 
@@ -92,7 +95,8 @@ public class UnknownTokenLimiter {
 
     private boolean tryReserveAuditEntry(String address) {
         auditedAddresses.cleanUp();
-        return auditedAddresses.estimatedSize() < MAX_AUDITED_ADDRESSES && auditedAddresses.asMap().putIfAbsent(address, true) == null;
+        return auditedAddresses.estimatedSize() < MAX_AUDITED_ADDRESSES
+                && auditedAddresses.asMap().putIfAbsent(address, true) == null;
     }
 
     private void writeAuditEntry(String address) {

@@ -1,13 +1,13 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.SourceItem;
-import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.NumberParser;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.ValueSyntax;
 import java.util.ArrayList;
@@ -69,7 +69,8 @@ final class AccessBinder {
             problems.add(item.place(), "Found " + item.description() + ": write host:port");
             return Optional.empty();
         }
-        return problems.tryParse(item.place(), () -> Endpoint.parse(scalar.text().strip()));
+        return problems.tryParse(
+                item.place(), () -> Endpoint.parse(scalar.text().strip()));
     }
 
     private Optional<Access.Reaper> bindReaper(SourceItem item) {

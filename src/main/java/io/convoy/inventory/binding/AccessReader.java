@@ -1,16 +1,16 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.Refusal;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,8 @@ public final class AccessReader {
     public static Access read(Endpoint address, ClusterKind kind, Map<String, String> keys) {
         SourceLocation location = SourceLocation.root(0, 0);
         Map<String, Entry> entries = new LinkedHashMap<>();
-        SourceItem addresses = new Sequence(location, List.of(new Scalar(location.child("address"), address.toString())));
+        SourceItem addresses =
+                new Sequence(location, List.of(new Scalar(location.child("address"), address.toString())));
         entries.put("contactPoints", new Entry(location, addresses));
         Map<String, Map<String, Entry>> groups = new LinkedHashMap<>();
         keys.forEach((key, value) -> {
@@ -43,8 +44,8 @@ public final class AccessReader {
             (dot < 0 ? entries : groups.computeIfAbsent(key.substring(0, dot), group -> new LinkedHashMap<>()))
                     .put(key.substring(dot + 1), new Entry(keyPlace, new Scalar(keyPlace, value)));
         });
-        groups.forEach((group, members) ->
-                entries.put(group, new Entry(location.child(group), new Mapping(location.child(group), members, Map.of()))));
+        groups.forEach((group, members) -> entries.put(
+                group, new Entry(location.child(group), new Mapping(location.child(group), members, Map.of()))));
         ProblemCollector problems = new ProblemCollector();
         return new AccessBinder(problems)
                 .bind(new Mapping(location, entries, Map.of()), Optional.of(kind))

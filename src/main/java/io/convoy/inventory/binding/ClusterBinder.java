@@ -2,18 +2,18 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.ClusterProfile;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.ClusterKind;
-import io.convoy.inventory.model.Ownership;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.Ownership;
 import io.convoy.inventory.model.ValueSyntax;
 import java.util.List;
 import java.util.Optional;
@@ -64,12 +64,14 @@ public final class ClusterBinder {
         return problems.tryParse(fields.place(), () -> sections.toCluster(kind.orElseThrow(), profile.orElseThrow()));
     }
 
-    private Optional<ClusterProfile> bindProfile(FieldReader fields, Optional<ClusterName> name, Optional<ClusterKind> kind) {
+    private Optional<ClusterProfile> bindProfile(
+            FieldReader fields, Optional<ClusterName> name, Optional<ClusterKind> kind) {
         Ownership ownership = new OwnershipBinder(problems, defaults).bind(fields);
         Optional<ByteSize> dataSize = fields.readOptional("dataSize", ByteSize::parse);
-        Optional<String> version =
-                kind.flatMap(clusterKind -> fields.readRequired("version", defaults.findVersion(clusterKind), ValueSyntax::requireVersion));
-        return name.flatMap(clusterName -> version.map(versionText -> new ClusterProfile(clusterName, versionText, ownership, dataSize)));
+        Optional<String> version = kind.flatMap(clusterKind ->
+                fields.readRequired("version", defaults.findVersion(clusterKind), ValueSyntax::requireVersion));
+        return name.flatMap(clusterName ->
+                version.map(versionText -> new ClusterProfile(clusterName, versionText, ownership, dataSize)));
     }
 
     private ClusterSections bindSections(FieldReader fields, Optional<ClusterName> name, Optional<ClusterKind> kind) {
@@ -82,7 +84,8 @@ public final class ClusterBinder {
                 fields.findItem("metadata").flatMap(item -> bindMetadata(item, name, kind)));
     }
 
-    private Optional<KafkaMetadata> bindMetadata(SourceItem item, Optional<ClusterName> name, Optional<ClusterKind> kind) {
+    private Optional<KafkaMetadata> bindMetadata(
+            SourceItem item, Optional<ClusterName> name, Optional<ClusterKind> kind) {
         if (kind.filter(ClusterKind.CASSANDRA::equals).isPresent()) {
             problems.add(item.place(), "'metadata' is for Kafka clusters: remove it");
             return Optional.empty();

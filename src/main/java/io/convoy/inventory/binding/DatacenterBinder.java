@@ -1,13 +1,13 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.NodeLayout;
 import io.convoy.inventory.model.Quoted;
-import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.ValueSyntax;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,7 +42,8 @@ final class DatacenterBinder {
         List<Datacenter> datacenters = new ArrayList<>();
         for (SourceItem item : items) {
             Optional<FieldReader> fields = FieldReader.of(item, problems, KEYS);
-            fields.flatMap(datacenterFields -> bindDatacenter(datacenterFields, defaults::findValue)).ifPresent(datacenters::add);
+            fields.flatMap(datacenterFields -> bindDatacenter(datacenterFields, defaults::findValue))
+                    .ifPresent(datacenters::add);
             fields.ifPresent(this::indexByName);
         }
         return datacenters;
@@ -51,7 +52,9 @@ final class DatacenterBinder {
     List<TargetDatacenter> bindTargets(List<SourceItem> items) {
         List<TargetDatacenter> datacenters = new ArrayList<>();
         for (SourceItem item : items) {
-            FieldReader.of(item, problems, TARGET_KEYS).flatMap(this::bindTarget).ifPresent(datacenters::add);
+            FieldReader.of(item, problems, TARGET_KEYS)
+                    .flatMap(this::bindTarget)
+                    .ifPresent(datacenters::add);
         }
         return datacenters;
     }
@@ -61,15 +64,17 @@ final class DatacenterBinder {
         Optional<FieldReader> replaced = replaces.map(currentByName::get);
         // A target datacenter inherits the provider and region of the datacenter that it replaces, unless it sets its
         // own.
-        InheritedValues inherited =
-                key -> replaced.flatMap(datacenterFields -> datacenterFields.findItem(key)).or(() -> defaults.findValue(key));
+        InheritedValues inherited = key -> replaced.flatMap(datacenterFields -> datacenterFields.findItem(key))
+                .or(() -> defaults.findValue(key));
         return bindDatacenter(fields, inherited).map(datacenter -> new TargetDatacenter(datacenter, replaces));
     }
 
     private Optional<Datacenter> bindDatacenter(FieldReader fields, InheritedValues inherited) {
         Optional<String> name = fields.readRequired("name", ValueSyntax::requireIdentifier);
-        Optional<String> provider = fields.readRequired("provider", inherited.find("provider"), ValueSyntax::toLowerCaseIdentifier);
-        Optional<String> region = fields.readRequired("region", inherited.find("region"), ValueSyntax::toLowerCaseIdentifier);
+        Optional<String> provider =
+                fields.readRequired("provider", inherited.find("provider"), ValueSyntax::toLowerCaseIdentifier);
+        Optional<String> region =
+                fields.readRequired("region", inherited.find("region"), ValueSyntax::toLowerCaseIdentifier);
         LayoutBinder binder = new LayoutBinder(problems, names);
         Optional<NodeLayout> layout = binder.bind(fields);
         Optional<NodeLayout> controllers = binder.bindControllers(fields);

@@ -1,12 +1,12 @@
 package io.convoy.inventory.binding;
 
+import io.convoy.base.NearestWord;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
-import io.convoy.base.NearestWord;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Quoted;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +37,8 @@ final class FieldReader {
      */
     static Optional<FieldReader> of(SourceItem item, ProblemCollector problems, List<String> knownKeys) {
         if (!(item instanceof Mapping mapping)) {
-            problems.add(item.place(), "Found " + item.description() + ": write the keys " + String.join(", ", knownKeys));
+            problems.add(
+                    item.place(), "Found " + item.description() + ": write the keys " + String.join(", ", knownKeys));
             return Optional.empty();
         }
         FieldReader fields = new FieldReader(mapping, problems);
@@ -122,7 +123,8 @@ final class FieldReader {
             problems.add(item.place(), "'" + key + "' must be a single value, not " + item.description());
             return Optional.empty();
         }
-        return problems.tryParse(scalar.place(), () -> parser.apply(scalar.text().strip()));
+        return problems.tryParse(
+                scalar.place(), () -> parser.apply(scalar.text().strip()));
     }
 
     private List<SourceItem> toListItems(String key, SourceItem item) {
@@ -136,7 +138,8 @@ final class FieldReader {
     private void reportUnknownKey(String key, SourceLocation location, List<String> knownKeys) {
         Optional<String> nearestKey = NearestWord.find(key, knownKeys);
         nearestKey.ifPresent(misspelledKeys::add);
-        String advice = nearestKey.map(word -> "did you mean '" + word + "'?")
+        String advice = nearestKey
+                .map(word -> "did you mean '" + word + "'?")
                 .orElse("known here are " + String.join(", ", knownKeys));
         problems.add(location, "Unknown key " + Quoted.of(key) + ": " + advice);
     }

@@ -82,7 +82,8 @@ final class FileTypeHint {
     }
 
     private static boolean isBinary(String head) {
-        long controlCharacters = head.chars().filter(character -> character < '\t').count();
+        long controlCharacters =
+                head.chars().filter(character -> character < '\t').count();
         return controlCharacters * 100 > head.length();
     }
 

@@ -1,12 +1,12 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,8 +38,9 @@ final class InventoryBinder {
         fields.readRequired("apiVersion", text -> requireValue("convoy/v1", text));
         fields.readRequired("kind", text -> requireValue("Inventory", text));
         String fleet = fields.readRequired("fleet", Fleet::requireValidName).orElse(Fleet.DEFAULT_NAME);
-        InventoryDefaults defaults =
-                fields.findItem("defaults").map(item -> InventoryDefaults.of(item, problems)).orElse(InventoryDefaults.NONE);
+        InventoryDefaults defaults = fields.findItem("defaults")
+                .map(item -> InventoryDefaults.of(item, problems))
+                .orElse(InventoryDefaults.NONE);
         if (!fields.has("clusters")) {
             fields.readRequiredList("clusters");
         }

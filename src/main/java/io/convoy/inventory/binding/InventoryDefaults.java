@@ -1,9 +1,9 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.ProblemCollector;
-import io.convoy.inventory.model.Environment;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.ValueSyntax;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,8 @@ import java.util.Optional;
 /** The {@code defaults} section of an inventory file, which supplies the values that a cluster omits. */
 public final class InventoryDefaults {
 
-    public static final InventoryDefaults NONE = new InventoryDefaults(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final InventoryDefaults NONE =
+            new InventoryDefaults(Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final List<String> KEYS =
             List.of("environment", "tier", "version", "owner", "labels", "provider", "region");
@@ -21,7 +22,8 @@ public final class InventoryDefaults {
     private final Optional<FieldReader> versions;
     private final Optional<FieldReader> owner;
 
-    private InventoryDefaults(Optional<FieldReader> fields, Optional<FieldReader> versions, Optional<FieldReader> owner) {
+    private InventoryDefaults(
+            Optional<FieldReader> fields, Optional<FieldReader> versions, Optional<FieldReader> owner) {
         this.fields = fields;
         this.versions = versions;
         this.owner = owner;
@@ -30,12 +32,13 @@ public final class InventoryDefaults {
     /** Binds and validates the whole section, including values that no cluster inherits. */
     static InventoryDefaults of(SourceItem item, ProblemCollector problems) {
         Optional<FieldReader> fields = FieldReader.of(item, problems, KEYS);
-        Optional<FieldReader> versions =
-                fields.flatMap(section -> section.findItem("version")).flatMap(child -> FieldReader.of(child, problems, VERSION_KEYS));
+        Optional<FieldReader> versions = fields.flatMap(section -> section.findItem("version"))
+                .flatMap(child -> FieldReader.of(child, problems, VERSION_KEYS));
         Optional<FieldReader> owner = fields.flatMap(section -> section.findItem("owner"))
                 .flatMap(child -> FieldReader.of(child, problems, OwnershipBinder.OWNER_KEYS));
         fields.ifPresent(InventoryDefaults::validateValues);
-        versions.ifPresent(section -> VERSION_KEYS.forEach(key -> section.readOptional(key, ValueSyntax::requireVersion)));
+        versions.ifPresent(
+                section -> VERSION_KEYS.forEach(key -> section.readOptional(key, ValueSyntax::requireVersion)));
         return new InventoryDefaults(fields, versions, owner);
     }
 

@@ -3,8 +3,8 @@ package io.convoy.inventory.binding;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceReport;
 import io.convoy.inventory.file.TextDecoder;
 import io.convoy.inventory.gathering.FactCollector;
@@ -90,7 +90,11 @@ public final class InventoryReader {
      * @param clustersWithEnvironment the clusters whose environment was stated rather than guessed
      */
     public record ReadResult(
-            Fleet fleet, SourceKind origin, Set<String> providedColumns, Set<String> clustersWithEnvironment, SourceReport report) {
+            Fleet fleet,
+            SourceKind origin,
+            Set<String> providedColumns,
+            Set<String> clustersWithEnvironment,
+            SourceReport report) {
 
         public ReadResult {
             providedColumns = Set.copyOf(providedColumns);

@@ -2,9 +2,9 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
@@ -33,7 +33,8 @@ final class KafkaMetadataBinder {
      */
     Optional<KafkaMetadata> bind(SourceItem item, Optional<ClusterName> cluster) {
         return FieldReader.of(item, problems, KEYS).flatMap(fields -> {
-            Optional<Mode> mode = fields.readRequired("mode", text -> ValueSyntax.parseEnum(Mode.class, "a mode of metadata", text));
+            Optional<Mode> mode =
+                    fields.readRequired("mode", text -> ValueSyntax.parseEnum(Mode.class, "a mode of metadata", text));
             mode.ifPresent(metadataMode -> checkKeys(metadataMode, fields));
             List<Endpoint> servers = new AccessBinder(problems).bindEndpoints(fields, "servers");
             Optional<String> chroot = fields.readOptional("chroot", KafkaMetadata::requireValidChroot);
@@ -41,7 +42,8 @@ final class KafkaMetadataBinder {
             Optional<SecretReference> credentials = fields.readOptional("credentials", SecretReference::new);
             cluster.ifPresent(name -> chroot.ifPresent(path -> zooKeeperSharing.recordChroot(name, path)));
             return fields.hasNoProblems()
-                    ? mode.map(metadataMode -> new KafkaMetadata(metadataMode, servers, chroot, sharedWith, credentials))
+                    ? mode.map(
+                            metadataMode -> new KafkaMetadata(metadataMode, servers, chroot, sharedWith, credentials))
                     : Optional.empty();
         });
     }
@@ -61,7 +63,8 @@ final class KafkaMetadataBinder {
         for (SourceItem item : fields.readList("sharedWith")) {
             Optional<ClusterName> other = bindClusterName(item);
             other.ifPresent(others::add);
-            cluster.ifPresent(name -> other.ifPresent(otherName -> zooKeeperSharing.addDeclaration(name, otherName, item.place())));
+            cluster.ifPresent(name ->
+                    other.ifPresent(otherName -> zooKeeperSharing.addDeclaration(name, otherName, item.place())));
         }
         return others;
     }

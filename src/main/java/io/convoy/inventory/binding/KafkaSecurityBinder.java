@@ -68,7 +68,8 @@ final class KafkaSecurityBinder {
         access.findItem(key)
                 .ifPresent(item -> problems.add(
                         item.place(),
-                        "'" + key + "' is for " + PROTOCOL + " " + applicableProtocols + ": remove it, or correct the protocol"));
+                        "'" + key + "' is for " + PROTOCOL + " " + applicableProtocols
+                                + ": remove it, or correct the protocol"));
     }
 
     Optional<Store> bindStore(String key, FieldReader access) {
@@ -76,7 +77,8 @@ final class KafkaSecurityBinder {
         if (!access.has(key)) {
             access.findItem(key + PASSWORD_SUFFIX)
                     .ifPresent(item -> problems.add(
-                            item.place(), "'" + key + PASSWORD_SUFFIX + "' belongs to a '" + key + "', which is missing"));
+                            item.place(),
+                            "'" + key + PASSWORD_SUFFIX + "' belongs to a '" + key + "', which is missing"));
         }
         return access.readOptional(key, text -> new Store(new SecretReference(text), password));
     }

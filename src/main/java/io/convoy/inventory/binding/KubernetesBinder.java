@@ -1,8 +1,8 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
@@ -30,13 +30,14 @@ final class KubernetesBinder {
         Optional<SecretReference> kubeconfig = fields.readOptional("kubeconfig", KubernetesBinder::parseFileReference);
         Optional<String> context = fields.readOptional("context", KubernetesAccess::requireValidContext);
         Optional<SecretReference> template = fields.readOptional("template", KubernetesBinder::parseFileReference);
-        boolean standardRebuild =
-                fields.readOptional("rebuild", KubernetesBinder::isStandardRebuild).orElse(false);
+        boolean standardRebuild = fields.readOptional("rebuild", KubernetesBinder::isStandardRebuild)
+                .orElse(false);
         Optional<String> namespace = fields.readRequired("namespace", KubernetesAccess::requireDnsLabel);
         return fields.readRequired("cluster", KubernetesAccess::requireDnsLabel)
                 .flatMap(cluster -> namespace.flatMap(namespaceName -> problems.tryParse(
                         fields.place(),
-                        () -> new KubernetesAccess(kubeconfig, context, namespaceName, cluster, template, standardRebuild))));
+                        () -> new KubernetesAccess(
+                                kubeconfig, context, namespaceName, cluster, template, standardRebuild))));
     }
 
     private static SecretReference parseFileReference(String text) {

@@ -1,8 +1,8 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.NumberParser;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NamedNodes;
@@ -72,7 +72,8 @@ final class LayoutBinder {
             Optional<CountedNodes.Group> group =
                     FieldReader.of(item, problems, RACK_KEYS).flatMap(this::bindGroup);
             group.ifPresent(groups::add);
-            if (group.filter(parsedGroup -> !seenGroups.add(List.of(parsedGroup.rack(), parsedGroup.nodeSize()))).isPresent()) {
+            if (group.filter(parsedGroup -> !seenGroups.add(List.of(parsedGroup.rack(), parsedGroup.nodeSize())))
+                    .isPresent()) {
                 problems.add(
                         item.place(),
                         "This rack is already listed with the same node size: add up its nodes in one entry");

@@ -1,10 +1,10 @@
 package io.convoy.inventory.binding;
 
+import io.convoy.base.NearestWord;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.base.NearestWord;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.YamlTreeParser;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
@@ -43,10 +43,11 @@ final class MappingReader {
         MappingReader reader = new MappingReader(problems);
         Map<String, String> columns = new HashMap<>();
         reader.readScalarEntries(fields, "columns")
-                .forEach((header, target) ->
-                        columns.put(header.strip().toLowerCase(Locale.ROOT), reader.checkColumnName(target, COLUMN_TARGETS)));
+                .forEach((header, target) -> columns.put(
+                        header.strip().toLowerCase(Locale.ROOT), reader.checkColumnName(target, COLUMN_TARGETS)));
         Map<String, String> clusters = new HashMap<>();
-        reader.readScalarEntries(fields, "clusters").forEach((name, inventoryName) -> clusters.put(name, inventoryName.text()));
+        reader.readScalarEntries(fields, "clusters")
+                .forEach((name, inventoryName) -> clusters.put(name, inventoryName.text()));
         SourceMapping mapping = new SourceMapping(columns, clusters, reader.readValues(fields));
         problems.throwIfAny();
         return mapping;
@@ -80,7 +81,8 @@ final class MappingReader {
         Map<String, Scalar> entries = new HashMap<>();
         fields.findItem(key).ifPresent(item -> {
             if (item instanceof SourceItem.Mapping mapping) {
-                mapping.entries().forEach((name, entry) -> readScalar(entry).ifPresent(value -> entries.put(name, value)));
+                mapping.entries()
+                        .forEach((name, entry) -> readScalar(entry).ifPresent(value -> entries.put(name, value)));
             } else {
                 problems.add(item.place(), "'" + key + "' has keys and values");
             }

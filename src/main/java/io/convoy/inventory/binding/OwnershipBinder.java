@@ -1,10 +1,10 @@
 package io.convoy.inventory.binding;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
@@ -33,7 +33,8 @@ final class OwnershipBinder {
         return new Ownership(
                 cluster.readOptional("environment", defaults.findValue("environment"), Environment::parse)
                         .orElse(Environment.PRODUCTION),
-                cluster.readOptional("tier", defaults.findValue("tier"), ValueSyntax::requireIdentifier).orElse(Ownership.DEFAULT_TIER),
+                cluster.readOptional("tier", defaults.findValue("tier"), ValueSyntax::requireIdentifier)
+                        .orElse(Ownership.DEFAULT_TIER),
                 bindOwner(cluster),
                 bindLabels(cluster));
     }
@@ -42,7 +43,8 @@ final class OwnershipBinder {
         return cluster.findItem("owner")
                 .or(() -> defaults.findValue("owner"))
                 .flatMap(item -> FieldReader.of(item, problems, OWNER_KEYS))
-                .map(ownerFields -> new Owner(bindOwnerField(ownerFields, "team"), bindOwnerField(ownerFields, "contact")))
+                .map(ownerFields ->
+                        new Owner(bindOwnerField(ownerFields, "team"), bindOwnerField(ownerFields, "contact")))
                 .orElse(Owner.UNKNOWN);
     }
 

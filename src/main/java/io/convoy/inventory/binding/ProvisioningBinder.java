@@ -1,12 +1,12 @@
 package io.convoy.inventory.binding;
 
+import io.convoy.inventory.file.ItemJson;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
-import io.convoy.inventory.file.ItemJson;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
@@ -42,10 +42,13 @@ final class ProvisioningBinder {
             }
         });
         return new Provisioning(
-                target.readOptional("provisioner", ValueSyntax::requireIdentifier), target.readOptional("version", ValueSyntax::requireVersion), settings);
+                target.readOptional("provisioner", ValueSyntax::requireIdentifier),
+                target.readOptional("version", ValueSyntax::requireVersion),
+                settings);
     }
 
-    private void flattenSettings(String prefix, Mapping mapping, Optional<ClusterKind> kind, Map<String, String> settings) {
+    private void flattenSettings(
+            String prefix, Mapping mapping, Optional<ClusterKind> kind, Map<String, String> settings) {
         mapping.entries().forEach((name, entry) -> {
             String key = prefix + name;
             if (entry.value() instanceof Mapping nested && !nested.entries().isEmpty()) {
@@ -57,8 +60,8 @@ final class ProvisioningBinder {
                     ? entry.key()
                     : mapping.place().child(entry.key().line(), entry.key().column(), "?");
             problems.tryParse(keyPlace, () -> checkKey(key, kind, settings))
-                    .flatMap(
-                            validKey -> problems.tryParse(entry.value().place(), () -> readValue(key, entry.value(), kind)))
+                    .flatMap(validKey ->
+                            problems.tryParse(entry.value().place(), () -> readValue(key, entry.value(), kind)))
                     .ifPresent(value -> settings.put(key, value));
         });
     }
@@ -115,7 +118,9 @@ final class ProvisioningBinder {
             return ItemJson.of(item);
         }
         if (item instanceof Sequence list && list.items().stream().allMatch(Scalar.class::isInstance)) {
-            return list.items().stream().map(element -> ((Scalar) element).text()).collect(Collectors.joining(","));
+            return list.items().stream()
+                    .map(element -> ((Scalar) element).text())
+                    .collect(Collectors.joining(","));
         }
         throw new IllegalArgumentException("The value of " + Quoted.of(key) + " must be a text or a list of texts");
     }

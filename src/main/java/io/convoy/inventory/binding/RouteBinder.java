@@ -1,9 +1,9 @@
 package io.convoy.inventory.binding;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.NodeRoute.Tls;
@@ -36,7 +36,8 @@ final class RouteBinder {
     NodeRoute bind(FieldReader access) {
         Optional<Tls> tls = bindTls(access);
         return access.findItem(TRANSLATION)
-                .flatMap(item -> problems.tryParse(item.place(), () -> new NodeRoute(tls, parseAddressTranslation(item))))
+                .flatMap(item ->
+                        problems.tryParse(item.place(), () -> new NodeRoute(tls, parseAddressTranslation(item))))
                 .orElseGet(() -> new NodeRoute(tls, Map.of()));
     }
 
@@ -48,7 +49,8 @@ final class RouteBinder {
             return Optional.of(new Tls(
                     storeBinder.bindStore("trustStore", fields),
                     storeBinder.bindStore("keyStore", fields),
-                    fields.readOptional(HOSTNAME_VALIDATION, ValueSyntax::parseBoolean).orElse(true)));
+                    fields.readOptional(HOSTNAME_VALIDATION, ValueSyntax::parseBoolean)
+                            .orElse(true)));
         }
         if (protocol.isPresent() || !fields.has(PROTOCOL)) {
             TLS_KEYS.stream()

@@ -2,8 +2,8 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.NearestWord;
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.model.ClusterKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,21 +54,25 @@ public final class SharedZooKeeperCheck {
      * Reports a name that is not in the file only if it looks like a typo. A cluster outside the file may well share
      * the ensemble, for example another team's or one that is not migrated.
      */
-    private static void checkForTypo(Declaration declaration, Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {
+    private static void checkForTypo(
+            Declaration declaration, Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {
         String otherName = declaration.other().value();
         NearestWord.find(
                         otherName,
                         clusters.keySet().stream().map(ClusterName::value).toList())
                 .filter(suggestion -> NearestWord.editDistance(otherName, suggestion) <= MAX_EDIT_DISTANCE)
                 .ifPresent(suggestion -> problems.add(
-                        declaration.location(), "'" + otherName + "' is not a cluster in this file: did you mean '" + suggestion + "'?"));
+                        declaration.location(),
+                        "'" + otherName + "' is not a cluster in this file: did you mean '" + suggestion + "'?"));
     }
 
     private void checkOtherCluster(Declaration declaration, ClusterKind kind, ProblemCollector problems) {
         if (kind == ClusterKind.KAFKA) {
             checkReciprocity(declaration, problems);
         } else {
-            problems.add(declaration.location(), "'" + declaration.other() + "' is not a Kafka cluster: it has no ZooKeeper to share");
+            problems.add(
+                    declaration.location(),
+                    "'" + declaration.other() + "' is not a Kafka cluster: it has no ZooKeeper to share");
         }
     }
 

@@ -2,9 +2,9 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.JsonTreeParser;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.TextDecoder;
 import io.convoy.inventory.file.YamlDocumentsParser;
 import io.convoy.inventory.file.YamlTreeParser;
@@ -25,7 +25,8 @@ final class SourceReader {
     /** The maximum nesting depth for tool output, which nests deeper than hand-written files. */
     private static final int MAX_TOOL_DEPTH = 100;
 
-    private static final Pattern NATIVE_API_VERSION = Pattern.compile("(?i)[\"']?apiVersion[\"']?\\s*:\\s*[\"']?convoy/");
+    private static final Pattern NATIVE_API_VERSION =
+            Pattern.compile("(?i)[\"']?apiVersion[\"']?\\s*:\\s*[\"']?convoy/");
     private static final Pattern NATIVE_KEYS = Pattern.compile("(?im)^(fleet|clusters)\\s*:");
     private static final Pattern OTHER_KINDS =
             Pattern.compile("(?m)^[ \\t\"'{,]*kind[\"']?\\s*:\\s*[\"']?(Program|Mapping|ChangePlan)\\b");
@@ -63,7 +64,8 @@ final class SourceReader {
      */
     private List<SourceFile> listFilesInReadOrder() {
         return sources.files().stream()
-                .sorted(Comparator.comparing(file -> !ExternalFormats.isHostVariablesFile(TextDecoder.readHead(file.content()))))
+                .sorted(Comparator.comparing(
+                        file -> !ExternalFormats.isHostVariablesFile(TextDecoder.readHead(file.content()))))
                 .toList();
     }
 
@@ -90,7 +92,8 @@ final class SourceReader {
     private static boolean isNativeInventory(SourceFile file) {
         String head = TextDecoder.readHead(file.content());
         return !OTHER_KINDS.matcher(head).find()
-                && (NATIVE_API_VERSION.matcher(head).find() || NATIVE_KEYS.matcher(head).find());
+                && (NATIVE_API_VERSION.matcher(head).find()
+                        || NATIVE_KEYS.matcher(head).find());
     }
 
     private void readExternalFile(SourceFile file, FactCollector collector) {
@@ -200,11 +203,14 @@ final class SourceReader {
         String explanation = detectedFormats.isEmpty()
                 ? FileTypeHint.forText(TextDecoder.decodeAnyCharset(file.content(), problems))
                         .orElse("Convoy does not recognise the format of this file")
-                : "This was read as " + describeFormats(detectedFormats) + ", and no cluster of Cassandra or Kafka was found in it"
+                : "This was read as " + describeFormats(detectedFormats)
+                        + ", and no cluster of Cassandra or Kafka was found in it"
                         + (ignoredItems.isEmpty()
                                 ? ""
-                                : " (left out: " + ignoredItems.substring(0, Math.min(ignoredItems.length(), 300)) + ")");
+                                : " (left out: " + ignoredItems.substring(0, Math.min(ignoredItems.length(), 300))
+                                        + ")");
         return problems.addAndReject(
-                problems.rootLocation(1, 1), explanation + ". docs/inventory.md shows every form that is read, with a sample");
+                problems.rootLocation(1, 1),
+                explanation + ". docs/inventory.md shows every form that is read, with a sample");
     }
 }

@@ -1,23 +1,23 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.ByteSize;
+import io.convoy.base.Plurals;
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.SourceItem;
-import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.NumberParser;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Access;
-import io.convoy.base.Plurals;
-import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ClusterKind;
-import io.convoy.inventory.model.Provisioning;
-import io.convoy.inventory.model.Quoted;
+import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
 import io.convoy.inventory.model.MigrationTarget.Cutover;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.MigrationTarget.Webhook;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.model.ValueSyntax;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +79,8 @@ final class TargetBinder {
             Optional<Access> access = target.findItem("access").flatMap(accessItem -> bindAccess(accessItem, kind));
             ClientConstraints clients = bindClients(target, kind);
             List<KeyspaceOptions> keyspaces = bindKeyspaces(target, kind);
-            Optional<Integer> workers = target.readOptional("mirrorWorkers", text -> parseWorkerCount(text, targetDatacenters, kind));
+            Optional<Integer> workers =
+                    target.readOptional("mirrorWorkers", text -> parseWorkerCount(text, targetDatacenters, kind));
             Provisioning provisioning = new ProvisioningBinder(problems).bind(target, kind);
             Map<String, String> waivers = bindWaivers(target);
             return strategy.map(strategyName -> new MigrationTarget(
@@ -113,7 +114,8 @@ final class TargetBinder {
         Optional<Access> access = new AccessBinder(problems).bind(item, kind);
         if (kind.isPresent()
                 && kind.get() != ClusterKind.KAFKA
-                && access.filter(targetAccess -> targetAccess.kubernetes().isEmpty()).isPresent()) {
+                && access.filter(targetAccess -> targetAccess.kubernetes().isEmpty())
+                        .isPresent()) {
             problems.add(
                     item.place(),
                     "An access of the target is for kafka clusters, and for cassandra clusters that move to another"
@@ -170,11 +172,13 @@ final class TargetBinder {
         return name;
     }
 
-    private static int parseWorkerCount(String text, List<TargetDatacenter> targetDatacenters, Optional<ClusterKind> kind) {
+    private static int parseWorkerCount(
+            String text, List<TargetDatacenter> targetDatacenters, Optional<ClusterKind> kind) {
         requireKafka("'mirrorWorkers'", kind);
         int workers = NumberParser.parseNodeCount(text);
-        int brokers =
-                targetDatacenters.stream().mapToInt(targetDatacenter -> targetDatacenter.datacenter().nodeCount()).sum();
+        int brokers = targetDatacenters.stream()
+                .mapToInt(targetDatacenter -> targetDatacenter.datacenter().nodeCount())
+                .sum();
         if (workers > brokers) {
             throw new IllegalArgumentException("Each worker runs beside a new broker, and the target has "
                     + Plurals.format(brokers, "broker") + ": name fewer workers, or more brokers");
@@ -206,7 +210,8 @@ final class TargetBinder {
     private static Optional<KeyspaceOptions> bindKeyspaceOptions(FieldReader keyspace) {
         Optional<Integer> replicas = keyspace.readOptional("replicas", NumberParser::parseNodeCount);
         Optional<Integer> percent = keyspace.readOptional("compare", TargetBinder::parsePercent);
-        boolean first = keyspace.readOptional("first", ValueSyntax::parseBoolean).orElse(false);
+        boolean first =
+                keyspace.readOptional("first", ValueSyntax::parseBoolean).orElse(false);
         return keyspace.readRequired("name", name -> new KeyspaceOptions(name, replicas, percent, first));
     }
 

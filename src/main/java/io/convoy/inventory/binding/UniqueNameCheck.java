@@ -1,7 +1,7 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.model.Node;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,8 +32,8 @@ final class UniqueNameCheck {
         if (nodeCount > MAX_NODES) {
             problems.add(
                     location,
-                    "With this datacenter the cluster and its target have " + nodeCount + " nodes: more than " + MAX_NODES
-                            + " must be a typing error");
+                    "With this datacenter the cluster and its target have " + nodeCount + " nodes: more than "
+                            + MAX_NODES + " must be a typing error");
         }
         return nodeCount <= MAX_NODES;
     }

@@ -33,7 +33,8 @@ public record AddressRange(InetAddress network, int prefixLength) {
         byte[] networkBytes = network.getAddress();
         byte[] addressBytes = address.getAddress();
         return networkBytes.length == addressBytes.length
-                && IntStream.range(0, prefixLength).allMatch(bit -> isBitSet(networkBytes, bit) == isBitSet(addressBytes, bit));
+                && IntStream.range(0, prefixLength)
+                        .allMatch(bit -> isBitSet(networkBytes, bit) == isBitSet(addressBytes, bit));
     }
 
     private static boolean isBitSet(byte[] address, int bit) {

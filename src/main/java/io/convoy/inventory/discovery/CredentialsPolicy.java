@@ -55,7 +55,8 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
      * Returns why credentials may not be sent to an address that a discovery request names along with them; empty if
      * they may.
      */
-    Optional<String> findDiscoveryObjection(Endpoint address, SecretReference credentials, List<Cluster> knownClusters) {
+    Optional<String> findDiscoveryObjection(
+            Endpoint address, SecretReference credentials, List<Cluster> knownClusters) {
         List<Cluster> owners = knownClusters.stream()
                 .filter(cluster ->
                         cluster.access().stream().flatMap(Access::logins).anyMatch(credentials::equals))
@@ -78,7 +79,9 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
      * administrator has configured.
      */
     Optional<String> findObjectionToNewHost(String host) {
-        return ranges.isEmpty() ? Optional.of("These credentials are not sent to " + host + REMEDY) : findObjection(host);
+        return ranges.isEmpty()
+                ? Optional.of("These credentials are not sent to " + host + REMEDY)
+                : findObjection(host);
     }
 
     /** Returns whether the host resolves to a cloud's instance metadata service or a similar special address. */

@@ -4,9 +4,9 @@ import io.convoy.base.Refusal;
 import io.convoy.inventory.binding.AccessReader;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.store.InventoryStore;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -86,7 +86,10 @@ public class DiscoveryService {
         }
         Access access = AccessReader.read(endpoint, ClusterKind.parse(scheme), accessSettings);
         access.logins()
-                .flatMap(credentials -> CredentialsPolicy.fromConfig().findDiscoveryObjection(endpoint, credentials, inventory.listClusters()).stream())
+                .flatMap(credentials ->
+                        CredentialsPolicy.fromConfig()
+                                .findDiscoveryObjection(endpoint, credentials, inventory.listClusters())
+                                .stream())
                 .findFirst()
                 .ifPresent(objection -> {
                     throw Refusal.invalidAt("/address", objection);

@@ -42,7 +42,8 @@ public class ImportCredentialsCheck {
 
     static Optional<Refusal> findViolation(
             Fleet imported, List<Cluster> knownClusters, CredentialsPolicy policy, Predicate<ClusterName> wasApproved) {
-        Set<LoginDestination> knownDestinations = knownClusters.stream().flatMap(LoginDestination::listFor).collect(Collectors.toSet());
+        Set<LoginDestination> knownDestinations =
+                knownClusters.stream().flatMap(LoginDestination::listFor).collect(Collectors.toSet());
         return imported.clusters().stream()
                 .flatMap(cluster -> LoginDestination.listFor(cluster)
                         .filter(destination -> !knownDestinations.contains(destination))

@@ -3,10 +3,10 @@ package io.convoy.inventory.discovery;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.util.List;
@@ -36,13 +36,19 @@ record LoginDestination(String login, String host) {
         List<Access> accesses = Stream.concat(
                         cluster.access().stream(), cluster.target().flatMap(MigrationTarget::access).stream())
                 .toList();
-        List<String> hosts = Stream.concat(listNodeAddresses(cluster), accesses.stream().flatMap(LoginDestination::listHosts))
+        List<String> hosts = Stream.concat(
+                        listNodeAddresses(cluster), accesses.stream().flatMap(LoginDestination::listHosts))
                 .distinct()
                 .toList();
-        Stream<String> superuserLogin = cluster.kind() == ClusterKind.CASSANDRA ? Stream.of(SUPERUSER_PREFIX + cluster.name()) : Stream.empty();
-        Stream<LoginDestination> nodeDestinations = Stream.concat(accesses.stream().flatMap(LoginDestination::listLogins), superuserLogin)
+        Stream<String> superuserLogin =
+                cluster.kind() == ClusterKind.CASSANDRA ? Stream.of(SUPERUSER_PREFIX + cluster.name()) : Stream.empty();
+        Stream<LoginDestination> nodeDestinations = Stream.concat(
+                        accesses.stream().flatMap(LoginDestination::listLogins), superuserLogin)
                 .flatMap(login -> hosts.stream().map(host -> new LoginDestination(login, host)));
-        return Stream.of(nodeDestinations, accesses.stream().flatMap(LoginDestination::listReaperDestinations), listZooKeeperDestinations(cluster))
+        return Stream.of(
+                        nodeDestinations,
+                        accesses.stream().flatMap(LoginDestination::listReaperDestinations),
+                        listZooKeeperDestinations(cluster))
                 .flatMap(destinations -> destinations);
     }
 
@@ -53,7 +59,10 @@ record LoginDestination(String login, String host) {
     private static Stream<String> listLogins(Access access) {
         return Stream.concat(
                 access.logins().map(SecretReference::value),
-                access.kubernetes().map(kubernetes -> KUBERNETES_PREFIX + kubernetes + " " + kubernetes.kubeconfig()).stream());
+                access
+                        .kubernetes()
+                        .map(kubernetes -> KUBERNETES_PREFIX + kubernetes + " " + kubernetes.kubeconfig())
+                        .stream());
     }
 
     private static Stream<String> listHosts(Access access) {
@@ -74,7 +83,8 @@ record LoginDestination(String login, String host) {
     private static Stream<LoginDestination> listReaperDestinations(Access access) {
         return access
                 .reaper()
-                .flatMap(reaper -> reaper.credentials().map(login -> new LoginDestination(login.value(), reaper.host())))
+                .flatMap(
+                        reaper -> reaper.credentials().map(login -> new LoginDestination(login.value(), reaper.host())))
                 .stream();
     }
 
@@ -83,8 +93,8 @@ record LoginDestination(String login, String host) {
         Stream<Endpoint> servers = Stream.concat(
                 metadata.stream().flatMap(current -> current.servers().stream()),
                 cluster.target().stream().flatMap(target -> target.zookeeperServers().stream()));
-        return servers.flatMap(server ->
-                metadata
+        return servers.flatMap(
+                server -> metadata
                         .flatMap(KafkaMetadata::credentials)
                         .map(login -> new LoginDestination(login.value(), server.host()))
                         .stream());

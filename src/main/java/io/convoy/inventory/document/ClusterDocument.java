@@ -8,9 +8,9 @@ import io.convoy.inventory.binding.ClusterBinder;
 import io.convoy.inventory.binding.InventoryDefaults;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.binding.SharedZooKeeperCheck;
-import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.JsonTreeParser;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.Cluster;
 
 /** A cluster in its canonical JSON form: equal clusters have equal bytes, and so equal digests. */

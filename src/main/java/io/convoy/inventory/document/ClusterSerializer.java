@@ -9,14 +9,14 @@ import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KubernetesAccess;
-import io.convoy.inventory.model.NamedNodes;
-import io.convoy.inventory.model.Node;
-import io.convoy.inventory.model.NodeLayout;
-import io.convoy.inventory.model.Owner;
-import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.inventory.model.NamedNodes;
+import io.convoy.inventory.model.Node;
+import io.convoy.inventory.model.NodeLayout;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.Owner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,9 @@ final class ClusterSerializer {
         cluster.dataSize().ifPresent(size -> tree.put("dataSize", size.toExactString()));
         tree.put(
                 "datacenters",
-                cluster.datacenters().stream().map(ClusterSerializer::serializeDatacenter).toList());
+                cluster.datacenters().stream()
+                        .map(ClusterSerializer::serializeDatacenter)
+                        .toList());
         cluster.access().ifPresent(access -> tree.put("access", serializeAccess(access)));
         cluster.target().ifPresent(target -> tree.put("target", serializeTarget(target)));
         cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
@@ -71,9 +73,15 @@ final class ClusterSerializer {
 
     private static void putLayout(Map<String, Object> tree, NodeLayout layout, String countedKey, String namedKey) {
         if (layout instanceof CountedNodes counted) {
-            tree.put(countedKey, counted.groups().stream().map(ClusterSerializer::serializeGroup).toList());
+            tree.put(
+                    countedKey,
+                    counted.groups().stream()
+                            .map(ClusterSerializer::serializeGroup)
+                            .toList());
         } else if (layout instanceof NamedNodes named) {
-            tree.put(namedKey, named.nodes().stream().map(ClusterSerializer::serializeNode).toList());
+            tree.put(
+                    namedKey,
+                    named.nodes().stream().map(ClusterSerializer::serializeNode).toList());
         }
     }
 
@@ -164,15 +172,18 @@ final class ClusterSerializer {
     private static Map<String, Object> serializeTarget(MigrationTarget target) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("strategy", target.strategy());
-        List<Map<String, Object>> datacenters =
-                target.datacenters().stream().map(ClusterSerializer::serializeTargetDatacenter).toList();
+        List<Map<String, Object>> datacenters = target.datacenters().stream()
+                .map(ClusterSerializer::serializeTargetDatacenter)
+                .toList();
         if (!datacenters.isEmpty()) {
             tree.put("datacenters", datacenters);
         }
         if (!target.keyspaces().isEmpty()) {
             tree.put(
                     "keyspaces",
-                    target.keyspaces().stream().map(ClusterSerializer::serializeKeyspaceOptions).toList());
+                    target.keyspaces().stream()
+                            .map(ClusterSerializer::serializeKeyspaceOptions)
+                            .toList());
         }
         target.provisioning().provisioner().ifPresent(name -> tree.put("provisioner", name));
         target.provisioning().version().ifPresent(version -> tree.put("version", version));
@@ -220,7 +231,9 @@ final class ClusterSerializer {
     }
 
     private static Object serializeCutover(MigrationTarget.Cutover cutover) {
-        return cutover.webhook().<Object>map(ClusterSerializer::serializeWebhook).orElse("gate");
+        return cutover.webhook()
+                .<Object>map(ClusterSerializer::serializeWebhook)
+                .orElse("gate");
     }
 
     private static Map<String, Object> serializeWebhook(MigrationTarget.Webhook webhook) {

@@ -25,14 +25,16 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
         if (treeBefore.isEmpty()) {
             return List.of(new FieldChange("everything", Optional.of("cannot be read"), Optional.of("as in the file")));
         }
-        return JsonChange.between(treeBefore.get(), parseTree(after).orElseThrow(), FieldChange::findNamedChildren).stream()
+        return JsonChange.between(treeBefore.get(), parseTree(after).orElseThrow(), FieldChange::findNamedChildren)
+                .stream()
                 .map(FieldChange::of)
                 .toList();
     }
 
     private static FieldChange of(JsonChange change) {
         String fact = String.join(".", change.path());
-        return findNamedChildren(change.before()).isPresent() && findNamedChildren(change.before()).equals(findNamedChildren(change.after()))
+        return findNamedChildren(change.before()).isPresent()
+                        && findNamedChildren(change.before()).equals(findNamedChildren(change.after()))
                 ? new FieldChange(fact, Optional.of("another order"), Optional.of("this order"))
                 : new FieldChange(fact, toText(change.before()), toText(change.after()));
     }

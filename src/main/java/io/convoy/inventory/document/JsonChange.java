@@ -32,7 +32,9 @@ public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
 
     /** Returns all differences between the trees, in document order. */
     public static List<JsonChange> between(JsonNode before, JsonNode after, ChildExtractor extractor) {
-        return new JsonChange(List.of(), before, after).splitIntoLeafChanges(extractor).toList();
+        return new JsonChange(List.of(), before, after)
+                .splitIntoLeafChanges(extractor)
+                .toList();
     }
 
     /** Returns the members of an object; empty for any other node, which is then compared as a whole. */
@@ -59,7 +61,10 @@ public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
         }
         Set<String> names = new LinkedHashSet<>(oldChildren.get().keySet());
         names.addAll(newChildren.get().keySet());
-        return names.stream().flatMap(name -> new JsonChange(childPath(name), childOrMissing(oldChildren.get(), name), childOrMissing(newChildren.get(), name))
+        return names.stream().flatMap(name -> new JsonChange(
+                        childPath(name),
+                        childOrMissing(oldChildren.get(), name),
+                        childOrMissing(newChildren.get(), name))
                 .splitIntoLeafChanges(extractor));
     }
 

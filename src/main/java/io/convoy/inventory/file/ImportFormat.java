@@ -43,7 +43,8 @@ public enum ImportFormat {
 
     /** Parses the API's {@code format} parameter. An unknown value is rejected with a list of the supported formats. */
     public static ImportFormat fromQuery(String text) {
-        String knownFormats = Arrays.stream(values()).map(ImportFormat::parameterValue).collect(Collectors.joining(", "));
+        String knownFormats =
+                Arrays.stream(values()).map(ImportFormat::parameterValue).collect(Collectors.joining(", "));
         return Arrays.stream(values())
                 .filter(format -> format.parameterValue().equalsIgnoreCase(text.strip()))
                 .findFirst()

@@ -38,7 +38,8 @@ public final class JsonTreeParser {
         while (parser.nextToken() != null) {
             if (tree.root().isPresent()) {
                 throw problems.addAndReject(
-                        toSourceLocation(parser.currentTokenLocation()), "The document has already ended: remove what follows");
+                        toSourceLocation(parser.currentTokenLocation()),
+                        "The document has already ended: remove what follows");
             }
             acceptToken(parser, parser.currentToken());
         }
@@ -62,7 +63,9 @@ public final class JsonTreeParser {
     }
 
     private SourceLocation toSourceLocation(JsonLocation location) {
-        return location == null ? problems.rootLocation(1, 1) : problems.rootLocation(location.getLineNr(), location.getColumnNr());
+        return location == null
+                ? problems.rootLocation(1, 1)
+                : problems.rootLocation(location.getLineNr(), location.getColumnNr());
     }
 
     /** Describes a syntax error with the parser's message, but omits the offending text, which may be a secret. */

@@ -1,8 +1,8 @@
 package io.convoy.inventory.file;
 
+import io.convoy.base.Plurals;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.base.Plurals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -109,7 +109,8 @@ public final class ProblemCollector {
         sorted.sort(BY_POSITION);
         String countText = Plurals.format(sorted.size(), "problem");
         String truncationHint = listedProblems.size() == MAX_LISTED ? ", and perhaps more after them" : "";
-        return Refusal.invalid("The inventory has " + countText + truncationHint + "; nothing was stored" + advice, sorted);
+        return Refusal.invalid(
+                "The inventory has " + countText + truncationHint + "; nothing was stored" + advice, sorted);
     }
 
     public void throwIfAny() {

@@ -22,7 +22,8 @@ public sealed interface SourceItem {
      *
      * @param columns the table column that each key came from, for error messages; empty if the file is not a table
      */
-    record Mapping(SourceLocation place, Map<String, Entry> entries, Map<String, String> columns) implements SourceItem {
+    record Mapping(SourceLocation place, Map<String, Entry> entries, Map<String, String> columns)
+            implements SourceItem {
 
         public Mapping {
             entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));

@@ -15,8 +15,8 @@ import java.util.List;
 public record SourceReport(
         List<String> recognisedAs,
         List<String> understood,
-        List<String> guessed,@JsonProperty("left") 
-        List<String> ignored,
+        List<String> guessed,
+        @JsonProperty("left") List<String> ignored,
         List<String> questions) {
 
     public static final SourceReport EMPTY = new SourceReport(List.of(), List.of(), List.of(), List.of(), List.of());

@@ -105,7 +105,8 @@ final class TreeBuilder {
         problems.reserveMemory(BRANCH_BYTES);
         SourceLocation location = nextLocation(line, column);
         if (openBranches.size() >= maxDepth) {
-            throw problems.addAndReject(location, "Nested deeper than " + maxDepth + " levels, which an inventory never is");
+            throw problems.addAndReject(
+                    location, "Nested deeper than " + maxDepth + " levels, which an inventory never is");
         }
         openBranches.push(new Branch(location, isMapping));
     }

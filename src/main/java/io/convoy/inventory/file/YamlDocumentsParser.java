@@ -3,6 +3,7 @@ package io.convoy.inventory.file;
 import static io.convoy.inventory.file.YamlEvents.columnOf;
 import static io.convoy.inventory.file.YamlEvents.lineOf;
 
+import io.convoy.inventory.file.SourceItem.Scalar;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

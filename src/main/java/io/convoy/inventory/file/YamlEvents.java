@@ -38,7 +38,8 @@ record YamlEvents(String text, ProblemCollector problems) {
                     "The file holds the control character U+" + String.format("%04X", e.getCodePoint())
                             + ": remove it");
         } catch (YamlEngineException e) {
-            throw problems.addAndReject(problems.rootLocation(1, 1), "This is not YAML 1.2: see the lines that begin with %");
+            throw problems.addAndReject(
+                    problems.rootLocation(1, 1), "This is not YAML 1.2: see the lines that begin with %");
         }
     }
 
@@ -68,7 +69,11 @@ record YamlEvents(String text, ProblemCollector problems) {
 
     private SourceLocation locate(int index) {
         String precedingText = text.substring(0, Math.min(index, text.length()));
-        int line = (int) precedingText.chars().filter(character -> character == '\n').count() + 1;
+        int line = (int) precedingText
+                        .chars()
+                        .filter(character -> character == '\n')
+                        .count()
+                + 1;
         return problems.rootLocation(line, precedingText.length() - precedingText.lastIndexOf('\n'));
     }
 }

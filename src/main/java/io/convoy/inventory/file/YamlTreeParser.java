@@ -3,6 +3,7 @@ package io.convoy.inventory.file;
 import static io.convoy.inventory.file.YamlEvents.columnOf;
 import static io.convoy.inventory.file.YamlEvents.lineOf;
 
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Quoted;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,8 @@ public final class YamlTreeParser {
         }
         return reader.tree
                 .root()
-                .orElseThrow(() -> problems.addAndReject(problems.rootLocation(1, 1), "The file holds comments only: it is empty"));
+                .orElseThrow(() -> problems.addAndReject(
+                        problems.rootLocation(1, 1), "The file holds comments only: it is empty"));
     }
 
     private void acceptEvent(Event event) {
@@ -113,14 +115,16 @@ public final class YamlTreeParser {
 
     private void checkAnchorAndTag(NodeEvent event, Optional<String> tag) {
         event.getAnchor()
-                .ifPresent(anchor ->
-                        reportProblem(event, "'&" + anchor + "' is an anchor: remove it, and write out what it is used for"));
+                .ifPresent(anchor -> reportProblem(
+                        event, "'&" + anchor + "' is an anchor: remove it, and write out what it is used for"));
         tag.filter(tagName -> !isCoreTag(tagName))
-                .ifPresent(tagName -> reportProblem(event, "Tag " + Quoted.of(tagName) + " has no meaning here: remove it"));
+                .ifPresent(tagName ->
+                        reportProblem(event, "Tag " + Quoted.of(tagName) + " has no meaning here: remove it"));
     }
 
     private static boolean isCoreTag(String tag) {
-        return tag.equals("!") || (tag.startsWith(CORE_TAG_PREFIX) && CORE_TAGS.contains(tag.substring(CORE_TAG_PREFIX.length())));
+        return tag.equals("!")
+                || (tag.startsWith(CORE_TAG_PREFIX) && CORE_TAGS.contains(tag.substring(CORE_TAG_PREFIX.length())));
     }
 
     private void reportProblem(Event event, String message) {

@@ -71,7 +71,10 @@ public record DocumentNode(SourceItem item) {
     public List<String> texts() {
         return item instanceof Scalar
                 ? List.of(text())
-                : elements().stream().map(DocumentNode::text).filter(text -> !text.isEmpty()).toList();
+                : elements().stream()
+                        .map(DocumentNode::text)
+                        .filter(text -> !text.isEmpty())
+                        .toList();
     }
 
     /** Returns the entries of a mapping, including merged ones; empty for any other node. */

@@ -2,8 +2,8 @@ package io.convoy.inventory.foreign;
 
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -35,8 +35,9 @@ public record NodeDistribution(int nodes, List<String> racks) {
         for (int i = 0; i < racks.size(); i++) {
             int nodesInRack = nodes / racks.size() + (i < nodes % racks.size() ? 1 : 0);
             if (nodesInRack > 0) {
-                FactRow row =
-                        FactRow.fromTool(location).with(Column.RACK, racks.get(i)).with(Column.NODES, String.valueOf(nodesInRack));
+                FactRow row = FactRow.fromTool(location)
+                        .with(Column.RACK, racks.get(i))
+                        .with(Column.NODES, String.valueOf(nodesInRack));
                 fillCommonColumns.accept(row);
                 collector.add(row);
             }

@@ -35,10 +35,12 @@ public final class Regions {
      */
     public static void inferProviderAndRegion(String name, FactRow row) {
         String lowerCaseName = name.toLowerCase(Locale.ROOT);
-        if (AWS_REGION.matcher(lowerCaseName).matches() || AWS_ZONE.matcher(lowerCaseName).matches()) {
+        if (AWS_REGION.matcher(lowerCaseName).matches()
+                || AWS_ZONE.matcher(lowerCaseName).matches()) {
             row.with(Column.PROVIDER, "aws")
                     .with(Column.REGION, AWS_ZONE.matcher(lowerCaseName).replaceFirst("$1"));
-        } else if (GCP_REGION.matcher(lowerCaseName).matches() || GCP_ZONE.matcher(lowerCaseName).matches()) {
+        } else if (GCP_REGION.matcher(lowerCaseName).matches()
+                || GCP_ZONE.matcher(lowerCaseName).matches()) {
             row.with(Column.PROVIDER, "gcp")
                     .with(Column.REGION, GCP_ZONE.matcher(lowerCaseName).replaceFirst("$1"));
         }

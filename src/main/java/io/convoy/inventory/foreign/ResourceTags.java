@@ -1,8 +1,8 @@
 package io.convoy.inventory.foreign;
 
+import io.convoy.inventory.gathering.ClusterKindDetector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.ClusterKindDetector;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +33,8 @@ public record ResourceTags(Map<String, DocumentNode> entries) {
         for (DocumentNode tags : tagNodes) {
             if (tags.elements().stream().anyMatch(tag -> tag.has("Key", "key"))) {
                 tags.elements()
-                        .forEach(tag -> entries.putIfAbsent(tag.get("Key", "key").text(), tag.get("Value", "value")));
+                        .forEach(
+                                tag -> entries.putIfAbsent(tag.get("Key", "key").text(), tag.get("Value", "value")));
             } else {
                 tags.entries().forEach(entries::putIfAbsent);
             }
@@ -58,7 +59,8 @@ public record ResourceTags(Map<String, DocumentNode> entries) {
 
     public void copyTo(FactRow row) {
         entries.forEach((key, value) -> {
-            Optional<Column> column = Column.findByVariableName(key).filter(candidate -> !EXCLUDED_COLUMNS.contains(candidate));
+            Optional<Column> column =
+                    Column.findByVariableName(key).filter(candidate -> !EXCLUDED_COLUMNS.contains(candidate));
             if (column.isPresent()) {
                 row.with(column.get(), value.location(), value.text());
             } else if (!key.equalsIgnoreCase("name")

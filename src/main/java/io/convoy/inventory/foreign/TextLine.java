@@ -1,7 +1,7 @@
 package io.convoy.inventory.foreign;
 
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 

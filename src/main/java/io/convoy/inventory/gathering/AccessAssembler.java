@@ -1,12 +1,12 @@
 package io.convoy.inventory.gathering;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +34,10 @@ final class AccessAssembler {
     void add(FactRow row) {
         row.copyValue(Column.METADATA, metadata, "mode");
         row.copyValue(Column.CHROOT, metadata, "chroot");
-        row.findValue(Column.CONTACT_POINTS).ifPresent(fact -> collectAddresses(fact, contactPoints, MAX_CONTACT_POINTS));
-        row.findValue(Column.ZOOKEEPER).ifPresent(fact -> collectAddresses(fact, zooKeeperServers, MAX_ZOOKEEPER_SERVERS));
+        row.findValue(Column.CONTACT_POINTS)
+                .ifPresent(fact -> collectAddresses(fact, contactPoints, MAX_CONTACT_POINTS));
+        row.findValue(Column.ZOOKEEPER)
+                .ifPresent(fact -> collectAddresses(fact, zooKeeperServers, MAX_ZOOKEEPER_SERVERS));
     }
 
     private static void collectAddresses(Scalar fact, Map<String, SourceItem> addresses, int maxAddresses) {
@@ -49,7 +51,8 @@ final class AccessAssembler {
     Optional<SourceItem> buildAccess(SourceLocation location) {
         return contactPoints.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Mapping(location, Map.of("contactPoints", toListEntry(location, contactPoints)), Map.of()));
+                : Optional.of(
+                        new Mapping(location, Map.of("contactPoints", toListEntry(location, contactPoints)), Map.of()));
     }
 
     Optional<SourceItem> buildMetadata(SourceLocation location) {

@@ -1,12 +1,12 @@
 package io.convoy.inventory.gathering;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Quoted;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +16,10 @@ import java.util.Optional;
 /** Merges the rows of one cluster into the tree that the native YAML format would have for it. */
 final class ClusterAssembler {
 
-    private static final Map<String, String> COLUMN_BY_KEY = Map.of("name", "cluster", "kind", "kind", "version", "version");
-    private static final List<Column> CLUSTER_COLUMNS = List.of(Column.KIND, Column.VERSION, Column.ENVIRONMENT, Column.TIER);
+    private static final Map<String, String> COLUMN_BY_KEY =
+            Map.of("name", "cluster", "kind", "kind", "version", "version");
+    private static final List<Column> CLUSTER_COLUMNS =
+            List.of(Column.KIND, Column.VERSION, Column.ENVIRONMENT, Column.TIER);
     private static final List<Column> OWNER_COLUMNS = List.of(Column.TEAM, Column.CONTACT);
 
     private final SourceLocation location;
@@ -52,7 +54,11 @@ final class ClusterAssembler {
         if (!name.isEmpty()) {
             clusterFacts.add(
                     "name",
-                    new Scalar(firstRow.findValue(Column.CLUSTER).map(Scalar::place).orElse(location), name));
+                    new Scalar(
+                            firstRow.findValue(Column.CLUSTER)
+                                    .map(Scalar::place)
+                                    .orElse(location),
+                            name));
         }
     }
 
@@ -60,8 +66,8 @@ final class ClusterAssembler {
         fromTable &= row.isFromTable();
         CLUSTER_COLUMNS.stream()
                 .filter(column -> !row.isGuessed(column) || column != Column.ENVIRONMENT)
-                .forEach(column ->
-                        row.findValue(column).ifPresent(fact -> clusterFacts.add(column.header(), normalizer.normalize(column, fact))));
+                .forEach(column -> row.findValue(column)
+                        .ifPresent(fact -> clusterFacts.add(column.header(), normalizer.normalize(column, fact))));
         if (row.isGuessed(Column.ENVIRONMENT)) {
             row.findValue(Column.ENVIRONMENT).ifPresent(fact -> guessedEnvironments.putIfAbsent(fact.text(), fact));
         }
@@ -80,8 +86,10 @@ final class ClusterAssembler {
      * values that are still missing; a table's are reported by column name later.
      */
     void fillMissingValues(SourceMapping mapping) {
-        CLUSTER_COLUMNS.stream().filter(column -> !clusterFacts.has(column.header())).forEach(column -> mapping.findDefault(column)
-                .ifPresent(value -> clusterFacts.add(column.header(), normalizer.normalize(column, value))));
+        CLUSTER_COLUMNS.stream()
+                .filter(column -> !clusterFacts.has(column.header()))
+                .forEach(column -> mapping.findDefault(column)
+                        .ifPresent(value -> clusterFacts.add(column.header(), normalizer.normalize(column, value))));
         OWNER_COLUMNS.forEach(column -> mapping.fillDefault(column, owner, column.header()));
         explicitEnvironment = clusterFacts.has(Column.ENVIRONMENT.header());
         if (!explicitEnvironment) {
@@ -104,11 +112,13 @@ final class ClusterAssembler {
             return;
         }
         Optional<String> environmentFromName = EnvironmentNames.findInName(clusterFacts.getText("name"));
-        environmentFromName.ifPresent(environment -> clusterFacts.add(Column.ENVIRONMENT.header(), new Scalar(location, environment)));
+        environmentFromName.ifPresent(
+                environment -> clusterFacts.add(Column.ENVIRONMENT.header(), new Scalar(location, environment)));
         problems.notes()
                 .addGuess(
                         location,
-                        environmentFromName.map(environment -> "environment '" + environment + "': the cluster is called "
+                        environmentFromName
+                                .map(environment -> "environment '" + environment + "': the cluster is called "
                                         + Quoted.of(clusterFacts.getText("name")))
                                 .orElse("a cluster counts as production if no file gives its environment"));
     }

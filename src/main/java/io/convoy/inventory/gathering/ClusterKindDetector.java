@@ -40,7 +40,8 @@ public final class ClusterKindDetector {
      * Markers of auxiliary services that must match as whole words, because they also occur in words such as {@code
      * webshop}, {@code trinity} and {@code flagship}.
      */
-    private static final Pattern AUXILIARY_WORDS = Pattern.compile("(?<![a-z])(rest|web|init|setup|create|lag)(?![a-z])");
+    private static final Pattern AUXILIARY_WORDS =
+            Pattern.compile("(?<![a-z])(rest|web|init|setup|create|lag)(?![a-z])");
 
     /** Matches other software that commonly appears in lists of machines and services. */
     private static final Pattern OTHER_SOFTWARE = Pattern.compile(
@@ -78,7 +79,8 @@ public final class ClusterKindDetector {
     public static boolean isOtherSoftware(String text) {
         return text.length() <= MAX_LENGTH
                 && parseKindName(text).isEmpty()
-                && (OTHER_SOFTWARE.matcher(text).find() || (KIND_WORD.matcher(text).find() && isAuxiliaryService(text)));
+                && (OTHER_SOFTWARE.matcher(text).find()
+                        || (KIND_WORD.matcher(text).find() && isAuxiliaryService(text)));
     }
 
     /** Returns whether the name denotes an auxiliary service, such as {@code kafka_connect}. */

@@ -1,8 +1,8 @@
 package io.convoy.inventory.gathering;
 
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.ImportNotes;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Quoted;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +69,9 @@ final class ClusterNameResolver {
         if (soleClusterName.isEmpty()) {
             return "";
         }
-        notes.addGuess(row.location(), "this entry is assigned to " + Quoted.of(soleClusterName) + ", the only cluster that is named");
+        notes.addGuess(
+                row.location(),
+                "this entry is assigned to " + Quoted.of(soleClusterName) + ", the only cluster that is named");
         return resolvedNames.computeIfAbsent(soleClusterName, name -> toInventoryName(row, name));
     }
 
@@ -79,10 +81,13 @@ final class ClusterNameResolver {
             return mappedName;
         }
         String label = toDnsLabel(sourceName);
-        if (ClusterName.isValid(sourceName) || !ClusterName.isValid(label) || collidesWithOtherName(label, sourceName)) {
+        if (ClusterName.isValid(sourceName)
+                || !ClusterName.isValid(label)
+                || collidesWithOtherName(label, sourceName)) {
             return sourceName;
         }
-        notes.addGuess(row.location(), "cluster " + Quoted.of(sourceName) + " is called " + label + " in the inventory");
+        notes.addGuess(
+                row.location(), "cluster " + Quoted.of(sourceName) + " is called " + label + " in the inventory");
         return label;
     }
 

@@ -47,7 +47,8 @@ public enum Column {
      * The optional columns against which labels are checked for typos. A misspelled optional column would otherwise
      * silently become a label.
      */
-    private static final List<Column> OPTIONAL_COLUMNS = List.of(ENVIRONMENT, TIER, TEAM, CONTACT, RACK, NODE_SIZE, DATA_SIZE);
+    private static final List<Column> OPTIONAL_COLUMNS =
+            List.of(ENVIRONMENT, TIER, TEAM, CONTACT, RACK, NODE_SIZE, DATA_SIZE);
 
     private static final int MAX_HEADER_LENGTH = 64;
 
@@ -94,7 +95,8 @@ public enum Column {
      * prefixes: {@code env} is the environment, and {@code kafka_version} is the version.
      */
     public static Optional<Column> findByVariableName(String name) {
-        return findByNameOrSynonym(name).or(() -> findByNameOrSynonym(PREFIX.matcher(name).replaceFirst("")));
+        return findByNameOrSynonym(name)
+                .or(() -> findByNameOrSynonym(PREFIX.matcher(name).replaceFirst("")));
     }
 
     private static Optional<Column> findByNameOrSynonym(String name) {
@@ -122,7 +124,8 @@ public enum Column {
         }
         String normalized = normalizeName(UNIT.matcher(header).replaceFirst(""));
         String columnName = normalizeName(name());
-        return containsWord(synonyms, normalized) || NearestWord.editDistance(columnName, normalized) <= (columnName.length() > 5 ? 2 : 1);
+        return containsWord(synonyms, normalized)
+                || NearestWord.editDistance(columnName, normalized) <= (columnName.length() > 5 ? 2 : 1);
     }
 
     private static Map<String, Column> indexByName() {

@@ -1,9 +1,9 @@
 package io.convoy.inventory.gathering;
 
 import io.convoy.base.ByteSize;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,9 @@ final class DataSizeAssembler {
     }
 
     void add(FactRow row) {
-        row.findValue(Column.LOAD).filter(load -> tryMarkCounted(row)).ifPresent(load -> totalLoadBytes += parseBytes(load));
+        row.findValue(Column.LOAD)
+                .filter(load -> tryMarkCounted(row))
+                .ifPresent(load -> totalLoadBytes += parseBytes(load));
         row.findValue(Column.DATA_SIZE).ifPresent(size -> {
             if (row.isHost() && row.isFromTable()) {
                 hostSizes.add(size);

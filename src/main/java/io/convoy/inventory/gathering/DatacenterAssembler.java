@@ -1,12 +1,12 @@
 package io.convoy.inventory.gathering;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.gathering.NodeAssembler.NodeDraft;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
@@ -41,7 +41,8 @@ final class DatacenterAssembler {
     private final Map<List<String>, Scalar> nodeCountsByRack = new HashMap<>();
     private final Map<String, String> firstSpellings = new HashMap<>();
 
-    private record DatacenterDraft(SourceLocation location, MergedFacts facts, List<SourceItem> racks, List<SourceItem> nodes) {}
+    private record DatacenterDraft(
+            SourceLocation location, MergedFacts facts, List<SourceItem> racks, List<SourceItem> nodes) {}
 
     DatacenterAssembler(String subject, SourceMapping mapping, ProblemCollector problems) {
         this.subject = subject;
@@ -68,7 +69,8 @@ final class DatacenterAssembler {
         String nodeCount = row.getText(Column.NODES);
         if (!nodeCount.isEmpty() && !nodeCount.equals("1")) {
             problems.add(
-                    row.location(), "This row names one host and counts " + Quoted.of(nodeCount) + ": write 1, or nothing");
+                    row.location(),
+                    "This row names one host and counts " + Quoted.of(nodeCount) + ": write 1, or nothing");
         }
     }
 
@@ -81,7 +83,8 @@ final class DatacenterAssembler {
         MergedFacts rack = new MergedFacts("This rack", problems);
         row.findValue(Column.RACK).ifPresent(fact -> rack.add("name", normalizer.normalize(Column.RACK, fact)));
         row.copyValue(Column.NODES, rack, "nodes");
-        row.findValue(Column.NODE_SIZE).ifPresent(fact -> rack.add("nodeSize", normalizer.normalize(Column.NODE_SIZE, fact)));
+        row.findValue(Column.NODE_SIZE)
+                .ifPresent(fact -> rack.add("nodeSize", normalizer.normalize(Column.NODE_SIZE, fact)));
         mapping.fillDefault(Column.RACK, rack, "name");
         mapping.fillDefault(Column.NODE_SIZE, rack, "nodeSize");
         if (!row.isFromTable() && !rack.has("name")) {
@@ -100,14 +103,16 @@ final class DatacenterAssembler {
         List<String> key = List.of(datacenter, rack.getText("name"), rack.getText("nodeSize"));
         Scalar nodeCount = new Scalar(row.location(), rack.getText("nodes"));
         Scalar earlierCount = nodeCountsByRack.putIfAbsent(key, nodeCount);
-        if (earlierCount == null || earlierCount.place().fileName().equals(row.location().fileName())) {
+        if (earlierCount == null
+                || earlierCount.place().fileName().equals(row.location().fileName())) {
             return false;
         }
         if (!earlierCount.text().equals(nodeCount.text())) {
             problems.add(
                     row.location(),
                     "Rack " + Quoted.of(key.get(1)) + " of " + subject + " has " + earlierCount.text() + " nodes in "
-                            + earlierCount.place().describeLine() + " and " + nodeCount.text() + " here: correct one of the files");
+                            + earlierCount.place().describeLine() + " and " + nodeCount.text()
+                            + " here: correct one of the files");
         }
         return true;
     }
@@ -142,7 +147,8 @@ final class DatacenterAssembler {
                 .map(node -> node.getText(Column.DATACENTER))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
-        String soleDatacenter = datacenterNames.size() == 1 ? datacenterNames.iterator().next() : "";
+        String soleDatacenter =
+                datacenterNames.size() == 1 ? datacenterNames.iterator().next() : "";
         nodes.drafts().forEach(node -> assignToDatacenter(node, soleDatacenter));
         return datacenters.entrySet().stream()
                 .map(entry -> buildTree(entry.getKey(), entry.getValue(), fromTable))
@@ -152,7 +158,8 @@ final class DatacenterAssembler {
     private void assignToDatacenter(NodeDraft node, String soleDatacenter) {
         String statedName = node.getText(Column.DATACENTER);
         String fallbackName = soleDatacenter.isEmpty() ? node.getText(Column.REGION) : soleDatacenter;
-        DatacenterDraft datacenter = getOrCreateDatacenter(statedName.isEmpty() && !node.fromTable() ? fallbackName : statedName, node.location());
+        DatacenterDraft datacenter = getOrCreateDatacenter(
+                statedName.isEmpty() && !node.fromTable() ? fallbackName : statedName, node.location());
         Map<String, Entry> facts = node.facts().entries();
         copyValue(facts, Column.DATACENTER, datacenter.facts(), "name");
         copyValue(facts, Column.PROVIDER, datacenter.facts(), "provider");

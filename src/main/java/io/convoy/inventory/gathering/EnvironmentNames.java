@@ -29,8 +29,8 @@ public final class EnvironmentNames {
 
     private static Map<String, String> indexSynonyms(Map<String, String> synonyms) {
         Map<String, String> index = new HashMap<>();
-        synonyms.forEach(
-                (environment, synonymList) -> Arrays.stream(synonymList.split(" ")).forEach(word -> index.put(word, environment)));
+        synonyms.forEach((environment, synonymList) ->
+                Arrays.stream(synonymList.split(" ")).forEach(word -> index.put(word, environment)));
         return index;
     }
 

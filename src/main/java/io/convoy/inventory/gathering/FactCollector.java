@@ -1,13 +1,13 @@
 package io.convoy.inventory.gathering;
 
+import io.convoy.base.Plurals;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
-import io.convoy.base.Plurals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -58,7 +58,9 @@ public final class FactCollector {
 
     /** Stores the Ansible variables of a host or group that another file lists. */
     public void storeVariables(String hostOrGroup, Map<Column, Scalar> facts) {
-        variablesByOwner.computeIfAbsent(hostOrGroup, key -> new EnumMap<>(Column.class)).putAll(facts);
+        variablesByOwner
+                .computeIfAbsent(hostOrGroup, key -> new EnumMap<>(Column.class))
+                .putAll(facts);
     }
 
     public Map<Column, Scalar> getVariables(String hostOrGroup) {
@@ -90,7 +92,8 @@ public final class FactCollector {
      */
     public void guessEnvironmentFromFileName(int firstRow, String fileName) {
         EnvironmentNames.findInName(fileName).ifPresent(environment -> rows.subList(firstRow, rows.size()).stream()
-                .filter(row -> EnvironmentNames.findInName(row.getText(Column.CLUSTER)).isEmpty())
+                .filter(row ->
+                        EnvironmentNames.findInName(row.getText(Column.CLUSTER)).isEmpty())
                 .forEach(row -> guessValue(row, Column.ENVIRONMENT, environment, "inferred from the file's name")));
     }
 
@@ -122,8 +125,8 @@ public final class FactCollector {
     public String summarizeRows(int firstRow) {
         List<FactRow> summarizedRows = rows.subList(firstRow, rows.size());
         String columns = Arrays.stream(Column.values())
-                .filter(column ->
-                        summarizedRows.stream().anyMatch(row -> !row.getText(column).isEmpty()))
+                .filter(column -> summarizedRows.stream()
+                        .anyMatch(row -> !row.getText(column).isEmpty()))
                 .map(Column::header)
                 .collect(Collectors.joining(", "));
         return Plurals.format(summarizedRows.size(), "entry", "entries") + " with " + columns;
@@ -149,7 +152,8 @@ public final class FactCollector {
             throw problems.toRefusal();
         }
         return buildDocument(
-                fleetName, clusters.values().stream().map(ClusterAssembler::buildTree).toList());
+                fleetName,
+                clusters.values().stream().map(ClusterAssembler::buildTree).toList());
     }
 
     private SourceItem buildDocument(String fleetName, List<SourceItem> clusters) {

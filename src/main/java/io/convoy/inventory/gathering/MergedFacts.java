@@ -1,8 +1,8 @@
 package io.convoy.inventory.gathering;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Quoted;
 import java.util.Collections;
 import java.util.HashSet;
@@ -45,7 +45,8 @@ final class MergedFacts {
             droppedKeys.add(key);
             facts.remove(key);
             problems.notes()
-                    .addIgnored(fact.place(), "column " + Quoted.of(key) + " differs from host to host and is no label");
+                    .addIgnored(
+                            fact.place(), "column " + Quoted.of(key) + " differs from host to host and is no label");
         } else if (!isConsistent) {
             reportConflict(key, existing, fact);
         }

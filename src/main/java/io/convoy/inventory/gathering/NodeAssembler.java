@@ -1,8 +1,8 @@
 package io.convoy.inventory.gathering;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,8 +47,8 @@ final class NodeAssembler {
 
     void add(FactRow row) {
         NodeDraft node = findOrCreateNode(row);
-        NODE_COLUMNS.forEach(column ->
-                row.findValue(column).ifPresent(fact -> node.facts().add(column.header(), normalizer.normalize(column, fact))));
+        NODE_COLUMNS.forEach(column -> row.findValue(column)
+                .ifPresent(fact -> node.facts().add(column.header(), normalizer.normalize(column, fact))));
         if (!node.facts().has(Column.HOST.header())) {
             row.findValue(Column.HOST)
                     .ifPresent(name -> node.facts().add(Column.HOST.header(), normalizer.normalize(Column.HOST, name)));
@@ -61,7 +61,8 @@ final class NodeAssembler {
         NodeDraft node = nodesByNameOrAddress.getOrDefault(name, nodesByNameOrAddress.get(address));
         if (node == null || !node.canMergeWith(row)) {
             String displayName = name.isEmpty() ? address : name;
-            node = new NodeDraft(row.location(), row.isFromTable(), new MergedFacts("Node '" + displayName + "'", problems));
+            node = new NodeDraft(
+                    row.location(), row.isFromTable(), new MergedFacts("Node '" + displayName + "'", problems));
             nodes.add(node);
         }
         for (String key : List.of(name, address)) {

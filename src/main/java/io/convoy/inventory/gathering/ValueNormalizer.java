@@ -1,7 +1,7 @@
 package io.convoy.inventory.gathering;
 
-import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.ImportNotes;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,8 @@ record ValueNormalizer(ImportNotes notes) {
      * The columns whose exact spelling does not matter, so that spaces and other invalid characters can be replaced
      * with hyphens.
      */
-    private static final List<Column> SANITIZED_COLUMNS = List.of(Column.RACK, Column.NODE_SIZE, Column.TIER, Column.HOST);
+    private static final List<Column> SANITIZED_COLUMNS =
+            List.of(Column.RACK, Column.NODE_SIZE, Column.TIER, Column.HOST);
 
     private static final int MAX_LENGTH = 128;
 
@@ -35,7 +36,8 @@ record ValueNormalizer(ImportNotes notes) {
                     case ENVIRONMENT -> EnvironmentNames.findBySynonym(text).orElse(text);
                     case PROVIDER -> PROVIDERS.getOrDefault(text.toLowerCase(Locale.ROOT), text);
                     case VERSION -> VersionExtractor.extractNumber(text);
-                    default -> SANITIZED_COLUMNS.contains(column) && text.length() <= MAX_LENGTH ? toIdentifier(text) : text;
+                    default ->
+                        SANITIZED_COLUMNS.contains(column) && text.length() <= MAX_LENGTH ? toIdentifier(text) : text;
                 };
         if (!normalized.equalsIgnoreCase(text)) {
             notes.addGuess(fact.place(), column.header() + " " + Quoted.of(text) + " was read as " + normalized);

@@ -123,7 +123,8 @@ public final class TlsContexts {
         try {
             return secrets.apply(reference);
         } catch (IllegalStateException e) {
-            throw new UnusableStoreException(settingName + "Password (" + reference + ") cannot be used: " + e.getMessage());
+            throw new UnusableStoreException(
+                    settingName + "Password (" + reference + ") cannot be used: " + e.getMessage());
         }
     }
 

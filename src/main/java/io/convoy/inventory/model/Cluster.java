@@ -56,7 +56,9 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
 
     /** Returns whether the target nodes are managed by a Kubernetes operator. */
     default boolean movesToKubernetes() {
-        return target().flatMap(MigrationTarget::access).flatMap(Access::kubernetes).isPresent();
+        return target().flatMap(MigrationTarget::access)
+                .flatMap(Access::kubernetes)
+                .isPresent();
     }
 
     default int nodeCount() {

@@ -25,8 +25,8 @@ public record Endpoint(String host, int port) {
     public static Endpoint parse(String text) {
         Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    quoteSafely(text) + " is not a host and a port: write 10.2.0.1:9042, name:9042 or [2001:db8::1]:9042");
+            throw new IllegalArgumentException(quoteSafely(text)
+                    + " is not a host and a port: write 10.2.0.1:9042, name:9042 or [2001:db8::1]:9042");
         }
         String host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
         return new Endpoint(host, Integer.parseInt(matcher.group(3)));

@@ -21,7 +21,8 @@ public record KafkaSecurity(
 
     public KafkaSecurity {
         if (protocol.usesSasl() != mechanism.isPresent()) {
-            throw new IllegalArgumentException(protocol + ": only SASL protocols have a SASL mechanism, and they need one");
+            throw new IllegalArgumentException(
+                    protocol + ": only SASL protocols have a SASL mechanism, and they need one");
         }
     }
 

@@ -147,8 +147,8 @@ public record MigrationTarget(
             Optional<Boolean> prefixedTopics,
             Optional<Duration> quiet) {
 
-        public static final ClientConstraints UNKNOWN =
-                new ClientConstraints(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        public static final ClientConstraints UNKNOWN = new ClientConstraints(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -195,14 +195,17 @@ public record MigrationTarget(
 
         private Consistency() {}
 
-        static void checkDatacenters(ClusterName cluster, List<Datacenter> datacenters, Optional<MigrationTarget> target) {
+        static void checkDatacenters(
+                ClusterName cluster, List<Datacenter> datacenters, Optional<MigrationTarget> target) {
             if (datacenters.isEmpty()) {
                 throw new IllegalArgumentException("Cluster '" + cluster + "' has no datacenter");
             }
             Set<String> seenNames = new HashSet<>();
             datacenters.forEach(datacenter -> requireUnique(cluster, datacenter, seenNames));
-            Set<String> currentNames = datacenters.stream().map(Datacenter::name).collect(Collectors.toSet());
-            for (TargetDatacenter planned : target.map(MigrationTarget::datacenters).orElse(List.of())) {
+            Set<String> currentNames =
+                    datacenters.stream().map(Datacenter::name).collect(Collectors.toSet());
+            for (TargetDatacenter planned :
+                    target.map(MigrationTarget::datacenters).orElse(List.of())) {
                 requireUnique(cluster, planned.datacenter(), seenNames);
                 planned.replaces().ifPresent(replaced -> requireExistingDatacenter(cluster, replaced, currentNames));
             }
@@ -237,7 +240,8 @@ public record MigrationTarget(
             }
         }
 
-        private static void requireExistingDatacenter(ClusterName cluster, String datacenter, Set<String> currentNames) {
+        private static void requireExistingDatacenter(
+                ClusterName cluster, String datacenter, Set<String> currentNames) {
             if (!currentNames.contains(datacenter)) {
                 throw new IllegalArgumentException("Cluster '" + cluster + "' should replace datacenter '" + datacenter
                         + "', which it does not have");

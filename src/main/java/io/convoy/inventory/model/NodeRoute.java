@@ -20,7 +20,8 @@ public record NodeRoute(Optional<Tls> tls, Map<String, String> translated) {
 
     public NodeRoute {
         Map<String, String> normalized = new LinkedHashMap<>();
-        translated.forEach((nodeAddress, reachableAddress) -> normalized.put(normalizeAddress(nodeAddress, reachableAddress), normalizeAddress(reachableAddress, nodeAddress)));
+        translated.forEach((nodeAddress, reachableAddress) -> normalized.put(
+                normalizeAddress(nodeAddress, reachableAddress), normalizeAddress(reachableAddress, nodeAddress)));
         translated = Collections.unmodifiableMap(normalized);
     }
 
@@ -60,9 +61,8 @@ public record NodeRoute(Optional<Tls> tls, Map<String, String> translated) {
 
     private static String normalizeAddress(String address, String counterpart) {
         if (isPrefix(address) != isPrefix(counterpart)) {
-            throw new IllegalArgumentException(
-                    "An address is translated into an address, and a prefix such as '10.1.'"
-                            + " into another prefix: correct " + Quoted.of(address + ": " + counterpart));
+            throw new IllegalArgumentException("An address is translated into an address, and a prefix such as '10.1.'"
+                    + " into another prefix: correct " + Quoted.of(address + ": " + counterpart));
         }
         return isPrefix(address) ? address : Endpoint.normalizeHost(address);
     }

@@ -27,8 +27,11 @@ final class ActiveMigrationCheck {
         List<Problem> problems = new ArrayList<>();
         Stream<ClusterName> affectedClusters = Stream.concat(
                 result.removed().stream(),
-                result.changed().stream().filter(ActiveMigrationCheck::changesNodesOrTarget).map(ChangedCluster::name));
-        affectedClusters.forEach(name -> findUsage.apply(name)
+                result.changed().stream()
+                        .filter(ActiveMigrationCheck::changesNodesOrTarget)
+                        .map(ChangedCluster::name));
+        affectedClusters.forEach(name -> findUsage
+                .apply(name)
                 .ifPresent(usage -> problems.add(Problem.at(
                         "",
                         "Cluster '" + name + "' would be " + describeEffect(result, name) + ", and " + usage
@@ -49,7 +52,7 @@ final class ActiveMigrationCheck {
      */
     private static boolean changesNodesOrTarget(ChangedCluster changed) {
         return changed.facts().stream()
-                .anyMatch(fieldChange ->
-                        fieldChange.fact().startsWith("datacenters") || fieldChange.fact().startsWith("target"));
+                .anyMatch(fieldChange -> fieldChange.fact().startsWith("datacenters")
+                        || fieldChange.fact().startsWith("target"));
     }
 }

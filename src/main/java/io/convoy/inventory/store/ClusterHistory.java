@@ -50,7 +50,9 @@ public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, U
         row.at = clock.instant();
         row.actor = actor.name();
         row.facts = Stream.concat(
-                        changed.facts().stream().limit(MAX_FIELD_CHANGES).map(fieldChange -> truncate(fieldChange.toString())),
+                        changed.facts().stream()
+                                .limit(MAX_FIELD_CHANGES)
+                                .map(fieldChange -> truncate(fieldChange.toString())),
                         omittedCount > 0 ? Stream.of("and " + omittedCount + " more") : Stream.empty())
                 .toArray(String[]::new);
         persist(row);

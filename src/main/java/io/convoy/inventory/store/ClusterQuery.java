@@ -1,8 +1,8 @@
 package io.convoy.inventory.store;
 
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.MigrationTarget;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,7 +37,8 @@ public record ClusterQuery(
 
     private static boolean containsText(Cluster cluster, String searchText) {
         String lowerCaseText = searchText.toLowerCase(Locale.ROOT);
-        return listSearchableTexts(cluster).anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(lowerCaseText));
+        return listSearchableTexts(cluster)
+                .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(lowerCaseText));
     }
 
     private static Stream<String> listSearchableTexts(Cluster cluster) {

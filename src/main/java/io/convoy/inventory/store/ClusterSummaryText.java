@@ -1,8 +1,8 @@
 package io.convoy.inventory.store;
 
+import io.convoy.base.Plurals;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.base.Plurals;
 import java.util.stream.Collectors;
 
 /**
@@ -18,8 +18,9 @@ final class ClusterSummaryText {
                 .map(datacenter -> datacenter.provider() + "/" + datacenter.region())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return cluster.kind().word() + " " + cluster.version() + ", " + Plurals.format(cluster.nodeCount(), "node") + " in "
-                + locations + cluster.dataSize().map(size -> ", " + size).orElse("");
+        return cluster.kind().word() + " " + cluster.version() + ", " + Plurals.format(cluster.nodeCount(), "node")
+                + " in " + locations
+                + cluster.dataSize().map(size -> ", " + size).orElse("");
     }
 
     /** Summarizes a stored cluster, or returns "cannot be read" if its document is corrupt. */

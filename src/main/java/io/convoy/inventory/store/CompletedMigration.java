@@ -3,16 +3,16 @@ package io.convoy.inventory.store;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.ClusterProfile;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.ClusterKind;
-import io.convoy.inventory.model.Ownership;
-import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.Ownership;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +91,8 @@ record CompletedMigration(Cluster before, String strategy) {
             return Optional.of(new CompletedMigration(asPlanned(imported), strategy));
         }
         return collectNames(listTargetDatacenters(imported).stream().map(TargetDatacenter::datacenter))
-                        .equals(collectNames(listTargetDatacenters(before).stream().map(TargetDatacenter::datacenter)))
+                        .equals(collectNames(
+                                listTargetDatacenters(before).stream().map(TargetDatacenter::datacenter)))
                 ? Optional.of(new CompletedMigration(imported, strategy))
                 : Optional.empty();
     }
@@ -105,10 +106,12 @@ record CompletedMigration(Cluster before, String strategy) {
                 ? Optional.of(before.datacenters().get(0).name())
                 : Optional.empty();
         return listTargetDatacenters(before).stream()
-                .anyMatch(planned -> planned.replaces().or(() -> implicitlyReplaced).equals(Optional.of(datacenter.name())));
+                .anyMatch(planned ->
+                        planned.replaces().or(() -> implicitlyReplaced).equals(Optional.of(datacenter.name())));
     }
 
-    private Optional<Access> accessAfter(MigrationTarget target, List<Datacenter> datacenters, List<String> observedAddresses) {
+    private Optional<Access> accessAfter(
+            MigrationTarget target, List<Datacenter> datacenters, List<String> observedAddresses) {
         if (before.movesToKubernetes()) {
             return target.access().map(this::completeWithOldLogins);
         }
@@ -120,9 +123,11 @@ record CompletedMigration(Cluster before, String strategy) {
                 .flatMap(datacenter -> datacenter.nodes(before.name()).stream())
                 .flatMap(node -> node.address().stream())
                 .toList();
-        return targetAccess.or(before::access)
+        return targetAccess
+                .or(before::access)
                 .map(access -> new Access(
-                        contactPointsAfter(target, inventoryAddresses.isEmpty() ? observedAddresses : inventoryAddresses),
+                        contactPointsAfter(
+                                target, inventoryAddresses.isEmpty() ? observedAddresses : inventoryAddresses),
                         access.credentials(),
                         access.jmx(),
                         access.security(),
@@ -132,14 +137,16 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     private List<Endpoint> contactPointsAfter(MigrationTarget target, List<String> addresses) {
-        List<Endpoint> oldContactPoints = before.access().map(Access::contactPoints).orElse(List.of());
+        List<Endpoint> oldContactPoints =
+                before.access().map(Access::contactPoints).orElse(List.of());
         if (oldContactPoints.isEmpty()
                 || addresses.isEmpty()
                 || before.datacenters().stream().noneMatch(this::isRetired)) {
             return oldContactPoints;
         }
         int port = Optional.ofNullable(target.provisioning().settings().get("native_transport_port"))
-                .filter(configuredPort -> configuredPort.matches("[1-9]\\d{0,4}") && Integer.parseInt(configuredPort) <= 65_535)
+                .filter(configuredPort ->
+                        configuredPort.matches("[1-9]\\d{0,4}") && Integer.parseInt(configuredPort) <= 65_535)
                 .map(Integer::parseInt)
                 .orElse(oldContactPoints.get(0).port());
         return addresses.stream()
@@ -174,7 +181,11 @@ record CompletedMigration(Cluster before, String strategy) {
                                 || target.zookeeperServers().isEmpty()
                         ? oldMetadata
                         : new KafkaMetadata(
-                                oldMetadata.mode(), target.zookeeperServers(), oldMetadata.chroot(), List.of(), oldMetadata.credentials()));
+                                oldMetadata.mode(),
+                                target.zookeeperServers(),
+                                oldMetadata.chroot(),
+                                List.of(),
+                                oldMetadata.credentials()));
     }
 
     private static List<TargetDatacenter> listTargetDatacenters(Cluster cluster) {

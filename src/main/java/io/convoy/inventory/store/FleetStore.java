@@ -1,7 +1,7 @@
 package io.convoy.inventory.store;
 
-import io.convoy.database.PartialReadResult;
 import io.convoy.base.ClusterName;
+import io.convoy.database.PartialReadResult;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.document.FieldChange;
 import io.convoy.inventory.model.Cluster;
@@ -59,7 +59,8 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
                         .toList())
                 .values());
         return PartialReadResult.readRows(
-                        "cluster", storedRows.stream(), row -> row.name, row -> new ClusterDocument(row.document).toCluster())
+                        "cluster", storedRows.stream(), row -> row.name, row -> new ClusterDocument(row.document)
+                                .toCluster())
                 .values()
                 .stream()
                 .collect(Collectors.toMap(Cluster::name, cluster -> cluster));
@@ -71,7 +72,8 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
         List<ChangedCluster> changes = new ArrayList<>();
         for (PendingCluster pendingCluster : update.changed()) {
             ClusterDocument before = new ClusterDocument(requireRow(rows, pendingCluster).document);
-            changes.add(new ChangedCluster(pendingCluster.name(), FieldChange.between(before, pendingCluster.document())));
+            changes.add(
+                    new ChangedCluster(pendingCluster.name(), FieldChange.between(before, pendingCluster.document())));
         }
         return changes;
     }
@@ -80,13 +82,14 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
     Map<ClusterName, String> summarizeClusters(List<ClusterName> clusters) {
         Map<ClusterName, String> summaries = new TreeMap<>();
         findRows(clusters.stream().map(ClusterName::value).toList())
-                .forEach((name, row) ->
-                        summaries.put(new ClusterName(name), ClusterSummaryText.summarize(new ClusterDocument(row.document))));
+                .forEach((name, row) -> summaries.put(
+                        new ClusterName(name), ClusterSummaryText.summarize(new ClusterDocument(row.document))));
         return summaries;
     }
 
     void deleteClusters(List<ClusterName> clusters) {
-        splitIntoBatches(clusters.stream().map(ClusterName::value).toList()).forEach(names -> delete("name in ?1", names));
+        splitIntoBatches(clusters.stream().map(ClusterName::value).toList())
+                .forEach(names -> delete("name in ?1", names));
     }
 
     void applyUpdate(FleetUpdate update) {
@@ -127,7 +130,9 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
     }
 
     private static List<String> listNames(List<PendingCluster> pendingClusters) {
-        return pendingClusters.stream().map(pendingCluster -> pendingCluster.name().value()).toList();
+        return pendingClusters.stream()
+                .map(pendingCluster -> pendingCluster.name().value())
+                .toList();
     }
 
     private static List<List<String>> splitIntoBatches(List<String> names) {

@@ -18,7 +18,12 @@ import java.util.Map;
  * @param missing the stored clusters of the fleet that the file does not name
  * @param unchanged the number of clusters that need no write
  */
-record FleetUpdate(String fleet, List<PendingCluster> added, List<PendingCluster> changed, List<ClusterName> missing, int unchanged) {
+record FleetUpdate(
+        String fleet,
+        List<PendingCluster> added,
+        List<PendingCluster> changed,
+        List<ClusterName> missing,
+        int unchanged) {
 
     /** A cluster from the file, serialized and ready to be stored. */
     record PendingCluster(Cluster cluster, ClusterDocument document, Digest digest) {

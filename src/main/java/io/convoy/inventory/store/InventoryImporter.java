@@ -6,10 +6,10 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
+import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.binding.InventoryReader.ReadResult;
 import io.convoy.inventory.binding.SourceKind;
-import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceReport;
 import io.convoy.inventory.model.Cluster;
@@ -82,7 +82,8 @@ public class InventoryImporter {
      *     different nodes, or if a large removal was not confirmed; nothing is stored in these cases
      */
     @Transactional
-    public ImportResult importFleet(Actor actor, ImportSources sources, Optional<String> fleetName, RemovalPolicy removal) {
+    public ImportResult importFleet(
+            Actor actor, ImportSources sources, Optional<String> fleetName, RemovalPolicy removal) {
         // Parse before taking the lock, because a large file takes a long time.
         ReadResult readResult = readSources(sources, fleetName);
         fleetStore.lockTable();
@@ -113,11 +114,15 @@ public class InventoryImporter {
     private ImportResult buildResult(ReadResult readResult, RemovalPolicy removal, boolean dryRun) {
         ReconciledFleet reconciled = reconcile(readResult);
         return buildResult(
-                FleetUpdate.between(fleetStore.listDigests(), reconciled.fleet()), buildReport(readResult, reconciled), removal, dryRun);
+                FleetUpdate.between(fleetStore.listDigests(), reconciled.fleet()),
+                buildReport(readResult, reconciled),
+                removal,
+                dryRun);
     }
 
     private ReconciledFleet reconcile(ReadResult readResult) {
-        return migratedClusters.reconcileStaleImport(readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult));
+        return migratedClusters.reconcileStaleImport(
+                readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult));
     }
 
     private static SourceReport buildReport(ReadResult readResult, ReconciledFleet reconciled) {
@@ -139,17 +144,20 @@ public class InventoryImporter {
         return new Fleet(
                 readResult.fleet().name(),
                 readResult.fleet().clusters().stream()
-                        .map(imported -> mergeWithStored(imported, storedClusters.getOrDefault(imported.name(), imported), readResult))
+                        .map(imported -> mergeWithStored(
+                                imported, storedClusters.getOrDefault(imported.name(), imported), readResult))
                         .toList());
     }
 
     private static Cluster mergeWithStored(Cluster imported, Cluster stored, ReadResult readResult) {
         try {
             boolean hasExplicitEnvironment = readResult.hasExplicitEnvironment(imported.name());
-            return StoredValueMerger.merge(imported, stored, readResult.origin(), readResult.providedColumns(), hasExplicitEnvironment);
+            return StoredValueMerger.merge(
+                    imported, stored, readResult.origin(), readResult.providedColumns(), hasExplicitEnvironment);
         } catch (IllegalArgumentException e) {
             throw Refusal.invalid(
-                    "The stored target of cluster '" + imported.name() + "' does not fit what was read: " + e.getMessage()
+                    "The stored target of cluster '" + imported.name() + "' does not fit what was read: "
+                            + e.getMessage()
                             + ". Write what was read to an inventory file (--write FILE), correct the target there, and import that",
                     List.of());
         }
@@ -157,7 +165,9 @@ public class InventoryImporter {
 
     private ImportResult buildResult(FleetUpdate update, SourceReport report, RemovalPolicy removal, boolean dryRun) {
         Map<ClusterName, String> summaries = fleetStore.summarizeClusters(update.missing());
-        update.added().forEach(pendingCluster -> summaries.put(pendingCluster.name(), ClusterSummaryText.summarize(pendingCluster.cluster())));
+        update.added()
+                .forEach(pendingCluster ->
+                        summaries.put(pendingCluster.name(), ClusterSummaryText.summarize(pendingCluster.cluster())));
         ImportResult result = new ImportResult(
                 update.fleet(),
                 update.added().stream().map(PendingCluster::name).toList(),
@@ -173,7 +183,9 @@ public class InventoryImporter {
     }
 
     private Optional<String> findUsage(ClusterName cluster) {
-        return usageChecks.stream().flatMap(usageCheck -> usageCheck.findUsage(cluster).stream()).findFirst();
+        return usageChecks.stream()
+                .flatMap(usageCheck -> usageCheck.findUsage(cluster).stream())
+                .findFirst();
     }
 
     private static Map<String, Object> auditDetails(ImportResult result, ImportSources sources) {

@@ -1,11 +1,11 @@
 package io.convoy.inventory.store;
 
-import io.convoy.database.PartialReadResult;
-import io.convoy.database.Unreadable;
-import io.convoy.database.UnreadableRowSource;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
+import io.convoy.database.PartialReadResult;
+import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowSource;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
@@ -128,7 +128,8 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
 
     private StoredCluster toStoredCluster(RawCluster row) {
         Digest digest = new Digest(row.digest());
-        Cluster cluster = parseCache.getOrParse(new ClusterName(row.name()), digest, new ClusterDocument(row.document()));
+        Cluster cluster =
+                parseCache.getOrParse(new ClusterName(row.name()), digest, new ClusterDocument(row.document()));
         return new StoredCluster(cluster, row.fleet(), digest, row.importedAt());
     }
 }

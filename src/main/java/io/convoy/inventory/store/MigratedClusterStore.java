@@ -1,9 +1,9 @@
 package io.convoy.inventory.store;
 
 import io.convoy.audit.AuditLog;
-import io.convoy.database.PartialReadResult;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
+import io.convoy.database.PartialReadResult;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
@@ -61,7 +61,11 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
         StoredCluster stored = inventory.get(name);
         CompletedMigration migration = new CompletedMigration(stored.cluster(), strategy);
         FleetUpdate update = new FleetUpdate(
-                stored.fleet(), List.of(), List.of(PendingCluster.of(migration.toMigratedCluster(observedAddresses))), List.of(), 0);
+                stored.fleet(),
+                List.of(),
+                List.of(PendingCluster.of(migration.toMigratedCluster(observedAddresses))),
+                List.of(),
+                0);
         List<ChangedCluster> changes = fleetStore.computeChanges(update);
         fleetStore.applyUpdate(update);
         storePreviousState(migration);
@@ -98,10 +102,11 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
         List<Cluster> clusters = new ArrayList<>();
         List<ClusterName> staleClusters = new ArrayList<>();
         for (Cluster imported : fleet.clusters()) {
-            Optional<CompletedMigration> staleMatch =
-                    Optional.ofNullable(migrations.get(imported.name())).flatMap(migration -> migration.matchStaleImport(imported));
+            Optional<CompletedMigration> staleMatch = Optional.ofNullable(migrations.get(imported.name()))
+                    .flatMap(migration -> migration.matchStaleImport(imported));
             staleMatch.ifPresent(migration -> staleClusters.add(imported.name()));
-            clusters.add(staleMatch.map(migration -> migration.toMigratedCluster(storedAddresses(imported.name())))
+            clusters.add(staleMatch
+                    .map(migration -> migration.toMigratedCluster(storedAddresses(imported.name())))
                     .orElse(imported));
         }
         return new ReconciledFleet(new Fleet(fleet.name(), clusters), staleClusters);
@@ -114,8 +119,8 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
     void forgetMigrationsOfRetargeted(FleetUpdate update) {
         Set<ClusterName> migratedNames = findMigrations("").keySet();
         update.changed().stream()
-                .filter(pendingCluster ->
-                        migratedNames.contains(pendingCluster.name()) && pendingCluster.cluster().target().isPresent())
+                .filter(pendingCluster -> migratedNames.contains(pendingCluster.name())
+                        && pendingCluster.cluster().target().isPresent())
                 .map(pendingCluster -> findById(pendingCluster.name().value()))
                 .forEach(row -> {
                     row.movedFrom = null;
@@ -144,7 +149,10 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
         for (int i = 0; i < parameters.length; i++) {
             query.setParameter(i + 1, parameters[i]);
         }
-        return PartialReadResult.readRows("cluster", query.getResultStream(), row -> (String) row[0], this::readMigration).values().stream()
+        return PartialReadResult.readRows(
+                        "cluster", query.getResultStream(), row -> (String) row[0], this::readMigration)
+                .values()
+                .stream()
                 .collect(Collectors.toMap(migration -> migration.before().name(), migration -> migration));
     }
 

@@ -31,7 +31,8 @@ record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter s
                 .toList();
     }
 
-    private static Datacenter mergeDatacenter(ClusterName cluster, Datacenter imported, Map<String, Datacenter> storedByName) {
+    private static Datacenter mergeDatacenter(
+            ClusterName cluster, Datacenter imported, Map<String, Datacenter> storedByName) {
         Datacenter stored = storedByName.getOrDefault(imported.name(), imported);
         return new StoredLayoutMerger(cluster, imported, stored).merge();
     }

@@ -8,9 +8,9 @@ import io.convoy.inventory.model.ClusterProfile;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
-import io.convoy.inventory.model.MigrationTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,8 @@ final class StoredValueMerger {
     private final Set<String> providedColumns;
     private final boolean hasExplicitEnvironment;
 
-    private StoredValueMerger(Cluster stored, SourceKind sourceKind, Set<String> providedColumns, boolean hasExplicitEnvironment) {
+    private StoredValueMerger(
+            Cluster stored, SourceKind sourceKind, Set<String> providedColumns, boolean hasExplicitEnvironment) {
         this.stored = stored;
         this.sourceKind = sourceKind;
         this.providedColumns = providedColumns;
@@ -45,7 +46,12 @@ final class StoredValueMerger {
      *     it or using the default
      * @throws IllegalArgumentException if the stored target does not fit the imported datacenters
      */
-    static Cluster merge(Cluster imported, Cluster stored, SourceKind sourceKind, Set<String> providedColumns, boolean hasExplicitEnvironment) {
+    static Cluster merge(
+            Cluster imported,
+            Cluster stored,
+            SourceKind sourceKind,
+            Set<String> providedColumns,
+            boolean hasExplicitEnvironment) {
         if (sourceKind == SourceKind.INVENTORY || imported.kind() != stored.kind()) {
             return imported;
         }
@@ -65,7 +71,8 @@ final class StoredValueMerger {
                         datacenters,
                         access,
                         target,
-                        kafka.metadata().or(() -> stored.match(cassandra -> Optional.empty(), KafkaCluster::metadata))));
+                        kafka.metadata()
+                                .or(() -> stored.match(cassandra -> Optional.empty(), KafkaCluster::metadata))));
     }
 
     private ClusterProfile mergeProfile(ClusterProfile imported) {
@@ -101,7 +108,8 @@ final class StoredValueMerger {
                                 ? Optional.empty()
                                 : stored.owner().contact()));
         // Tools report "production" when no other environment was chosen.
-        boolean isEnvironmentDefaulted = sourceKind == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
+        boolean isEnvironmentDefaulted =
+                sourceKind == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
         return new Ownership(
                 hasExplicitEnvironment && !isEnvironmentDefaulted ? imported.environment() : stored.environment(),
                 isTierDefaulted ? stored.tier() : imported.tier(),

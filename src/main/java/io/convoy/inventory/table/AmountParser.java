@@ -26,19 +26,21 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
     private static final Pattern UNIT_IN_HEADER = Pattern.compile("(?i).*[(\\[ _]([KMGTP]i?B)[)\\]]?");
     private static final Pattern DECIMALS_AFTER_COMMA = Pattern.compile(".*\\d,\\d{1,2}(\\D.*)?");
     private static final Pattern DECIMALS_AFTER_POINT = Pattern.compile("[^,]*\\d\\.\\d{1,2}(\\D[^,]*)?");
-    private static final Pattern NODE_COUNT_SUFFIX = Pattern.compile("(?i)(nodes?|brokers?|hosts?|servers?|vms?|x|knoten)?");
+    private static final Pattern NODE_COUNT_SUFFIX =
+            Pattern.compile("(?i)(nodes?|brokers?|hosts?|servers?|vms?|x|knoten)?");
     private static final String PREFIXES = "KMGTP";
 
     static AmountParser of(Table table, TableHeader header, ImportNotes notes) {
-        boolean usesDecimalComma =
-                anySizeCellMatches(DECIMALS_AFTER_COMMA, table, header) || (table.decimalComma() && !anySizeCellMatches(DECIMALS_AFTER_POINT, table, header));
+        boolean usesDecimalComma = anySizeCellMatches(DECIMALS_AFTER_COMMA, table, header)
+                || (table.decimalComma() && !anySizeCellMatches(DECIMALS_AFTER_POINT, table, header));
         Matcher unitMatcher = UNIT_IN_HEADER.matcher(sizeHeader(header));
         return new AmountParser(usesDecimalComma, unitMatcher.matches() ? unitMatcher.group(1) : "", notes);
     }
 
     private static boolean anySizeCellMatches(Pattern pattern, Table table, TableHeader header) {
         return sizeCells(table, header)
-                .anyMatch(cell -> cell.length() < MAX_LENGTH && pattern.matcher(cell).matches());
+                .anyMatch(cell ->
+                        cell.length() < MAX_LENGTH && pattern.matcher(cell).matches());
     }
 
     private static Stream<String> sizeCells(Table table, TableHeader header) {
@@ -89,11 +91,14 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
         }
         String prefix = unitMatcher.group(1) == null ? "" : unitMatcher.group(1).toUpperCase(Locale.ROOT);
         boolean isDecimalUnit = !prefix.isEmpty() && unitMatcher.group(2).isEmpty();
-        String normalized = isDecimalUnit ? toByteCount(number, prefix) : number + prefix + (prefix.isEmpty() ? "B" : "iB");
-        boolean hasThousandsSeparator = !number.contains(".") && matcher.group(1).matches(".*[.,].*");
+        String normalized =
+                isDecimalUnit ? toByteCount(number, prefix) : number + prefix + (prefix.isEmpty() ? "B" : "iB");
+        boolean hasThousandsSeparator =
+                !number.contains(".") && matcher.group(1).matches(".*[.,].*");
         if (isDecimalUnit || hasThousandsSeparator || matcher.group(2).isEmpty()) {
             notes.addGuess(
-                    cell, "size " + Quoted.of(text) + " was read as " + number + " " + prefix + (isDecimalUnit ? "B" : "iB"));
+                    cell,
+                    "size " + Quoted.of(text) + " was read as " + number + " " + prefix + (isDecimalUnit ? "B" : "iB"));
         }
         return normalized;
     }
@@ -113,7 +118,8 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
             return commaIndex > pointIndex ? replaceSeparators(digits, '.', ',') : replaceSeparators(digits, ',', '.');
         }
         if (commaIndex >= 0) {
-            boolean isThousandsSeparator = (!decimalComma && isGrouped(digits, ",")) || commaIndex != digits.indexOf(',');
+            boolean isThousandsSeparator =
+                    (!decimalComma && isGrouped(digits, ",")) || commaIndex != digits.indexOf(',');
             return isThousandsSeparator ? digits.replace(",", "") : digits.replace(',', '.');
         }
         return decimalComma && isGrouped(digits, "\\.") ? digits.replace(".", "") : digits;

@@ -1,7 +1,7 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.model.Quoted;
 import java.util.Locale;
@@ -60,7 +60,8 @@ record CellCleaner(ProblemCollector problems) {
             return text;
         }
         if (FORMULA_ERROR.matcher(text).matches()) {
-            problems.notes().addIgnored(location, "the formula of this cell has failed (" + text + "): it counts as empty");
+            problems.notes()
+                    .addIgnored(location, "the formula of this cell has failed (" + text + "): it counts as empty");
             return "";
         }
         return EMPTY_PLACEHOLDERS.contains(text.toLowerCase(Locale.ROOT)) ? "" : text;

@@ -47,7 +47,9 @@ final class CellFormats implements XmlFile.ElementHandler {
     @Override
     public void onStartElement(String element, XMLStreamReader attributes) {
         switch (element) {
-            case "numFmt" -> formatCodesById.put(XmlFile.getAttribute(attributes, "numFmtId"), XmlFile.getAttribute(attributes, "formatCode"));
+            case "numFmt" ->
+                formatCodesById.put(
+                        XmlFile.getAttribute(attributes, "numFmtId"), XmlFile.getAttribute(attributes, "formatCode"));
             case "cellXfs" -> inCellStyles = true;
             case "xf" -> {
                 if (inCellStyles) {
@@ -81,13 +83,15 @@ final class CellFormats implements XmlFile.ElementHandler {
         }
         BigDecimal stripped = value.stripTrailingZeros();
         Matcher unit = UNIT.matcher(code);
-        return stripped.setScale(Math.max(minDecimals, Math.max(0, stripped.scale()))).toPlainString()
+        return stripped.setScale(Math.max(minDecimals, Math.max(0, stripped.scale())))
+                        .toPlainString()
                 + (unit.find() ? " " + unit.group(1).strip() : "");
     }
 
     private String findFormatCode(String style) {
         int index = style.matches("\\d{1,9}") ? Integer.parseInt(style) : 0;
-        String code = index < formatIdsByStyle.size() ? formatCodesById.getOrDefault(formatIdsByStyle.get(index), "") : "";
+        String code =
+                index < formatIdsByStyle.size() ? formatCodesById.getOrDefault(formatIdsByStyle.get(index), "") : "";
         return code.split(";", 2)[0];
     }
 

@@ -69,16 +69,19 @@ final class ColumnGuesser {
     }
 
     static Optional<Column> guessColumn(String header, List<String> cells, Set<Column> assignedColumns) {
-        return Column.findByHeader(header).filter(column -> !assignedColumns.contains(column)).or(() -> listUnassigned(assignedColumns).stream()
-                .filter(column -> column.resemblesHeader(header))
-                .findFirst()
-                .or(() -> VALUE_PATTERNS.entrySet().stream()
-                        .filter(pattern -> !assignedColumns.contains(pattern.getKey()) && allMatch(cells, pattern.getValue()))
-                        .map(Map.Entry::getKey)
-                        .findFirst())
+        return Column.findByHeader(header)
+                .filter(column -> !assignedColumns.contains(column))
                 .or(() -> listUnassigned(assignedColumns).stream()
-                        .filter(column -> mentionsColumn(header, column))
-                        .findFirst()));
+                        .filter(column -> column.resemblesHeader(header))
+                        .findFirst()
+                        .or(() -> VALUE_PATTERNS.entrySet().stream()
+                                .filter(pattern -> !assignedColumns.contains(pattern.getKey())
+                                        && allMatch(cells, pattern.getValue()))
+                                .map(Map.Entry::getKey)
+                                .findFirst())
+                        .or(() -> listUnassigned(assignedColumns).stream()
+                                .filter(column -> mentionsColumn(header, column))
+                                .findFirst()));
     }
 
     private static List<Column> listUnassigned(Set<Column> assignedColumns) {
@@ -90,8 +93,8 @@ final class ColumnGuesser {
     private static boolean allMatch(List<String> cells, Pattern pattern) {
         return !cells.isEmpty()
                 && cells.stream()
-                        .allMatch(cell ->
-                                cell.length() <= MAX_LENGTH && pattern.matcher(cell).matches());
+                        .allMatch(cell -> cell.length() <= MAX_LENGTH
+                                && pattern.matcher(cell).matches());
     }
 
     /** Returns whether one word of a header such as {@code Cassandra cluster (live)} stands for the column. */
@@ -99,6 +102,7 @@ final class ColumnGuesser {
         return header.length() <= MAX_LENGTH
                 && Arrays.stream(header.toLowerCase(Locale.ROOT).split("[^a-z]+"))
                         .anyMatch(word ->
-                                Column.findByHeader(word).filter(column::equals).isPresent() || column.equals(COLUMN_BY_KEYWORD.get(word)));
+                                Column.findByHeader(word).filter(column::equals).isPresent()
+                                        || column.equals(COLUMN_BY_KEYWORD.get(word)));
     }
 }

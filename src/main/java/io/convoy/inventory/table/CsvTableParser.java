@@ -3,8 +3,8 @@ package io.convoy.inventory.table;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.Column;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +43,8 @@ final class CsvTableParser {
         String text = unwrapQuotedRows(rawText);
         char separator = detectSeparator(text);
         UnclosedQuoteFinder.findUnclosedQuote(text, separator, problems).ifPresent(location -> {
-            throw problems.addAndReject(location, "This cell begins with a double quote that is never closed: close it");
+            throw problems.addAndReject(
+                    location, "This cell begins with a double quote that is never closed: close it");
         });
         List<TableLine> lines = new ArrayList<>();
         try (CsvReader<CsvRecord> reader = CsvReader.builder()
@@ -109,9 +110,11 @@ final class CsvTableParser {
         return lines.size() > 1
                 && SEPARATORS.stream().anyMatch(separator -> {
                     Map<Long, Long> linesBySeparatorCount = lines.stream()
-                            .collect(Collectors.groupingBy(line -> countSeparators(line, separator), Collectors.counting()));
+                            .collect(Collectors.groupingBy(
+                                    line -> countSeparators(line, separator), Collectors.counting()));
                     linesBySeparatorCount.remove(0L);
-                    return linesBySeparatorCount.values().stream().anyMatch(lineCount -> lineCount * 10 > lines.size() * 6L);
+                    return linesBySeparatorCount.values().stream()
+                            .anyMatch(lineCount -> lineCount * 10 > lines.size() * 6L);
                 });
     }
 
@@ -128,7 +131,10 @@ final class CsvTableParser {
     }
 
     private static long scoreSeparator(List<String> lines, char separator) {
-        return lines.stream().mapToLong(line -> scoreSeparator(line, separator)).max().orElse(0);
+        return lines.stream()
+                .mapToLong(line -> scoreSeparator(line, separator))
+                .max()
+                .orElse(0);
     }
 
     /** Removes separators and line breaks from quoted cells, so that they are not counted. */
@@ -147,7 +153,8 @@ final class CsvTableParser {
     }
 
     private static SourceLocation lineAfter(List<TableLine> lines, ProblemCollector problems) {
-        return problems.rootLocation(lines.isEmpty() ? 1 : lines.get(lines.size() - 1).number() + 1, 1);
+        return problems.rootLocation(
+                lines.isEmpty() ? 1 : lines.get(lines.size() - 1).number() + 1, 1);
     }
 
     private static String causeOf(CsvParseException e) {

@@ -20,8 +20,9 @@ final class MappingProposal {
     static String propose(TableLine header, List<TableRow> rows, SourceMapping mapping) {
         Map<String, String> columns = new LinkedHashMap<>();
         Set<Column> assignedColumns = EnumSet.noneOf(Column.class);
-        header.cells()
-                .forEach(name -> Column.findByHeader(mapping.findColumnTarget(name).orElse(name)).ifPresent(assignedColumns::add));
+        header.cells().forEach(name -> Column.findByHeader(
+                        mapping.findColumnTarget(name).orElse(name))
+                .ifPresent(assignedColumns::add));
         for (int i = 0; i < header.cells().size(); i++) {
             String name = header.cells().get(i);
             if (!name.isEmpty()
@@ -52,8 +53,8 @@ final class MappingProposal {
     private static List<String> listMissingColumns(Set<Column> assignedColumns, SourceMapping mapping) {
         boolean hasHostRows = assignedColumns.contains(Column.HOST) || assignedColumns.contains(Column.ADDRESS);
         return Column.REQUIRED.stream()
-                .filter(column ->
-                        !assignedColumns.contains(column) && mapping.findDefault(column).isEmpty())
+                .filter(column -> !assignedColumns.contains(column)
+                        && mapping.findDefault(column).isEmpty())
                 .filter(column -> column != Column.NODES || !hasHostRows)
                 .filter(column -> column != Column.DATACENTER || !assignedColumns.contains(Column.REGION))
                 .map(Column::header)

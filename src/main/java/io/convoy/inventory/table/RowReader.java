@@ -1,12 +1,12 @@
 package io.convoy.inventory.table;
 
 import io.convoy.inventory.file.ImportNotes;
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
-import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,8 @@ final class RowReader {
         }
         checkFormulas(row);
         if (!row.environment().isEmpty() && !header.columns().containsKey(Column.ENVIRONMENT)) {
-            collector.guessValue(facts, Column.ENVIRONMENT, row.environment(), "inferred from the heading or the sheet's name");
+            collector.guessValue(
+                    facts, Column.ENVIRONMENT, row.environment(), "inferred from the heading or the sheet's name");
         }
         fillDatacenterAndRack(facts, row.location());
         header.labels().forEach((label, index) -> {

@@ -1,8 +1,8 @@
 package io.convoy.inventory.table;
 
 import io.convoy.base.NearestWord;
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
 import io.convoy.inventory.model.Quoted;
@@ -37,7 +37,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         if (name.isEmpty() || mappedTarget.filter(SourceMapping.IGNORE::equals).isPresent()) {
             return;
         }
-        Optional<Column> column = mappedTarget.isPresent() ? mappedTarget.flatMap(Column::findByHeader) : Column.findByHeader(name);
+        Optional<Column> column =
+                mappedTarget.isPresent() ? mappedTarget.flatMap(Column::findByHeader) : Column.findByHeader(name);
         String label = mappedTarget.isPresent() ? LABEL_PREFIX + name : name;
         Integer duplicateIndex = column.isPresent()
                 ? columns.putIfAbsent(column.get(), index)
@@ -58,13 +59,14 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         mapping.columns().keySet().stream()
                 .filter(mappedHeader -> line.cells().stream().noneMatch(mappedHeader::equalsIgnoreCase))
                 .forEach(mappedHeader -> reportMisspelledMapping(mappedHeader, mapping, problems));
-        labels.keySet().forEach(label -> Column.findIntendedColumn(label, columns.keySet()).ifPresent(column -> {
-            if (column != Column.ENVIRONMENT && column.hasSynonym(label)) {
-                noteLabel(label, column, problems);
-            } else {
-                reportLikelyTypo(label, column, problems);
-            }
-        }));
+        labels.keySet().forEach(label -> Column.findIntendedColumn(label, columns.keySet())
+                .ifPresent(column -> {
+                    if (column != Column.ENVIRONMENT && column.hasSynonym(label)) {
+                        noteLabel(label, column, problems);
+                    } else {
+                        reportLikelyTypo(label, column, problems);
+                    }
+                }));
     }
 
     private void noteLabel(String label, Column similar, ProblemCollector problems) {
@@ -81,7 +83,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
      */
     private void reportMisspelledMapping(String mappedHeader, SourceMapping mapping, ProblemCollector problems) {
         List<String> unmappedHeaders = line.cells().stream()
-                .filter(cell -> !cell.isEmpty() && mapping.findColumnTarget(cell).isEmpty())
+                .filter(cell ->
+                        !cell.isEmpty() && mapping.findColumnTarget(cell).isEmpty())
                 .toList();
         NearestWord.find(mappedHeader, unmappedHeaders)
                 .filter(suggestion -> NearestWord.editDistance(suggestion, mappedHeader) <= 2)
@@ -99,7 +102,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         Optional<String> similar =
                 labels.keySet().stream().filter(column::resemblesHeader).findFirst();
         String advice = similar.map(label -> ": is it '" + label + "'?").orElse("");
-        problems.add(problems.rootLocation(line.number(), 1), "The header has no column '" + column.header() + "'" + advice);
+        problems.add(
+                problems.rootLocation(line.number(), 1), "The header has no column '" + column.header() + "'" + advice);
     }
 
     /**

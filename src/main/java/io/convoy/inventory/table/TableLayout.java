@@ -37,8 +37,8 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
             headerLine = mergeHeaderLines(titleLines.get(titleLines.size() - 1), headerLine);
             titleLines = titleLines.subList(0, titleLines.size() - 1);
         }
-        titleLines.forEach(
-                line -> problems.notes().addIgnored(problems.rootLocation(line.number(), 1), "this row stands above the header"));
+        titleLines.forEach(line -> problems.notes()
+                .addIgnored(problems.rootLocation(line.number(), 1), "this row stands above the header"));
         return new TableLayout(headerLine, titleLines, lines.subList(headerIndex + 1, lines.size()));
     }
 
@@ -56,14 +56,16 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
     private static long countKnownColumns(TableLine line, SourceMapping mapping) {
         return line.cells().stream()
                 .limit(MAX_COLUMNS)
-                .filter(cell ->
-                        Column.findByHeader(cell).isPresent() || mapping.findColumnTarget(cell).isPresent())
+                .filter(cell -> Column.findByHeader(cell).isPresent()
+                        || mapping.findColumnTarget(cell).isPresent())
                 .count();
     }
 
     /** Returns whether any line has enough recognised column names to be a header. */
     static boolean hasKnownHeader(List<TableLine> lines, SourceMapping mapping) {
-        return lines.stream().limit(SAMPLE_LINES).anyMatch(line -> countKnownColumns(line, mapping) >= MIN_KNOWN_COLUMNS);
+        return lines.stream()
+                .limit(SAMPLE_LINES)
+                .anyMatch(line -> countKnownColumns(line, mapping) >= MIN_KNOWN_COLUMNS);
     }
 
     /**

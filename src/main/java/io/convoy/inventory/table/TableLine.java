@@ -46,7 +46,8 @@ record TableLine(int number, List<String> cells) {
      */
     TableLine fitToWidth(int columnCount) {
         List<String> fittedCells = new ArrayList<>(cells);
-        while (fittedCells.size() > columnCount && fittedCells.get(fittedCells.size() - 1).isEmpty()) {
+        while (fittedCells.size() > columnCount
+                && fittedCells.get(fittedCells.size() - 1).isEmpty()) {
             fittedCells.remove(fittedCells.size() - 1);
         }
         fittedCells.addAll(Collections.nCopies(Math.max(0, columnCount - fittedCells.size()), ""));

@@ -1,7 +1,7 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactCollector;
@@ -59,14 +59,17 @@ public final class TableReader {
                 .toList();
         for (Table sheet : clusterSheets.isEmpty() ? sheets.subList(0, 1) : clusterSheets) {
             String sheetLabel = sheets.size() == 1 ? "" : "sheet " + sheet.name();
-            problems.setCurrentFile(fileName.isEmpty() || sheetLabel.isEmpty() ? fileName + sheetLabel : fileName + ", " + sheetLabel);
+            problems.setCurrentFile(
+                    fileName.isEmpty() || sheetLabel.isEmpty() ? fileName + sheetLabel : fileName + ", " + sheetLabel);
             new TableReader(collector).readTable(sheet);
         }
         problems.setCurrentFile(fileName);
         sheets.stream()
                 .filter(sheet -> !clusterSheets.isEmpty() && !clusterSheets.contains(sheet))
                 .forEach(sheet -> problems.notes()
-                        .addIgnored(problems.rootLocation(1, 1), "sheet '" + sheet.name() + "' has no columns of clusters"));
+                        .addIgnored(
+                                problems.rootLocation(1, 1),
+                                "sheet '" + sheet.name() + "' has no columns of clusters"));
     }
 
     void readTable(Table table) {
@@ -155,7 +158,8 @@ public final class TableReader {
                         .filter(row -> !row.cells().get(index).isEmpty())
                         .findFirst()
                         .ifPresent(row -> problems.add(
-                                row.locateCell(index, ""), "This cell stands in a column without a header: give it one")));
+                                row.locateCell(index, ""),
+                                "This cell stands in a column without a header: give it one")));
     }
 
     /** Returns whether the column only numbers the rows, from 0 as pandas does or from 1 as spreadsheets do. */
@@ -183,7 +187,8 @@ public final class TableReader {
                     .filter(cell -> !cell.isEmpty())
                     .toList();
             if (!values.isEmpty()
-                    && values.stream().allMatch(cell -> EnvironmentNames.findBySynonym(cell).isPresent())) {
+                    && values.stream().allMatch(cell -> EnvironmentNames.findBySynonym(cell)
+                            .isPresent())) {
                 header.reportLikelyTypo(label, Column.ENVIRONMENT, problems);
             }
         });

@@ -25,7 +25,8 @@ final class TotalRowDetector {
      * or contains only amounts.
      */
     static boolean isTotalRow(FactRow facts, TableRow row) {
-        boolean hasNoVersionOrLocation = IDENTIFYING_COLUMNS.stream().map(facts::getText).allMatch(text -> text.isEmpty() || isTotalLabel(text));
+        boolean hasNoVersionOrLocation =
+                IDENTIFYING_COLUMNS.stream().map(facts::getText).allMatch(text -> text.isEmpty() || isTotalLabel(text));
         boolean hasNoClusterName = facts.getText(Column.CLUSTER).isEmpty();
         return hasNoVersionOrLocation
                 && (row.cells().stream().anyMatch(TotalRowDetector::isTotalLabel)

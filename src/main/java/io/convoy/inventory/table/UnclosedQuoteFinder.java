@@ -1,7 +1,7 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import java.util.Optional;
 
 /** Finds a quoted CSV cell that is never closed. Such a cell would silently swallow all following rows. */

@@ -31,7 +31,8 @@ final class Workbook implements XmlFile.ElementHandler {
         List<Table> tables = new ArrayList<>();
         for (Sheet sheet : workbook.sheets) {
             SheetParser sheetParser = new SheetParser(sharedStrings, formats, problems);
-            parts.findPart(workbook.partNamesById.getOrDefault(sheet.id(), "")).ifPresent(xml -> xml.parse(sheetParser, problems));
+            parts.findPart(workbook.partNamesById.getOrDefault(sheet.id(), ""))
+                    .ifPresent(xml -> xml.parse(sheetParser, problems));
             tables.add(new Table(sheet.name(), sheetParser.toTableLines(), false));
         }
         return tables;
@@ -41,7 +42,9 @@ final class Workbook implements XmlFile.ElementHandler {
     public void onStartElement(String element, XMLStreamReader attributes) {
         if (element.equals("Relationship")) {
             String target = XmlFile.getAttribute(attributes, "Target");
-            partNamesById.put(XmlFile.getAttribute(attributes, "Id"), target.startsWith("/") ? target.substring(1) : "xl/" + target);
+            partNamesById.put(
+                    XmlFile.getAttribute(attributes, "Id"),
+                    target.startsWith("/") ? target.substring(1) : "xl/" + target);
         } else if (element.equals("workbookPr")
                 && List.of("1", "true").contains(XmlFile.getAttribute(attributes, "date1904"))) {
             epoch = CellFormats.EPOCH_1904;

@@ -49,7 +49,8 @@ final class XmlFile {
                 }
             }
         } catch (XMLStreamException e) {
-            throw problems.addAndReject(problems.rootLocation(1, 1), "The workbook is damaged: save it again, or as CSV");
+            throw problems.addAndReject(
+                    problems.rootLocation(1, 1), "The workbook is damaged: save it again, or as CSV");
         }
     }
 

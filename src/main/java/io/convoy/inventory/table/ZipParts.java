@@ -53,7 +53,8 @@ record ZipParts(Map<String, byte[]> parts) {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            throw problems.addAndReject(problems.rootLocation(1, 1), "The workbook is damaged: save it again, or as CSV");
+            throw problems.addAndReject(
+                    problems.rootLocation(1, 1), "The workbook is damaged: save it again, or as CSV");
         }
         return new ZipParts(parts);
     }

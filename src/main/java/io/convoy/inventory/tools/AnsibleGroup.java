@@ -2,8 +2,8 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.foreign.ConfluentVersions;
-import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.Column;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -63,13 +63,14 @@ final class AnsibleGroup {
             return;
         }
         if (variable.startsWith("confluent_") && variable.endsWith("version")) {
-            target.putIfAbsent(Column.VERSION, new Scalar(value.place(), ConfluentVersions.toKafkaVersion(value.text())));
+            target.putIfAbsent(
+                    Column.VERSION, new Scalar(value.place(), ConfluentVersions.toKafkaVersion(value.text())));
             return;
         }
         Column.findByVariableName(variable)
                 .filter(column -> !EXCLUDED_COLUMNS.contains(column))
-                .filter(column ->
-                        column != Column.KIND || ClusterKindDetector.findInName(value.text()).isPresent())
+                .filter(column -> column != Column.KIND
+                        || ClusterKindDetector.findInName(value.text()).isPresent())
                 .ifPresent(column -> target.putIfAbsent(column, value));
     }
 
@@ -83,7 +84,8 @@ final class AnsibleGroup {
             Map<Column, Scalar> merged = new EnumMap<>(Column.class);
             merged.putAll(variables);
             resolvedVariables = Optional.of(merged);
-            parentsWithinDepthLimit(level).forEach(parent -> parent.resolveVariables(level + 1).forEach(merged::putIfAbsent));
+            parentsWithinDepthLimit(level)
+                    .forEach(parent -> parent.resolveVariables(level + 1).forEach(merged::putIfAbsent));
         }
         return resolvedVariables.get();
     }
@@ -100,7 +102,9 @@ final class AnsibleGroup {
         if (!isKindResolved) {
             // Set the flag before asking the parents, because a cycle may lead back to this group.
             isKindResolved = true;
-            kind = ClusterKindDetector.isAuxiliaryService(name) ? Optional.empty() : ClusterKindDetector.findInName(name).or(() -> findParentKind(level));
+            kind = ClusterKindDetector.isAuxiliaryService(name)
+                    ? Optional.empty()
+                    : ClusterKindDetector.findInName(name).or(() -> findParentKind(level));
         }
         return kind;
     }

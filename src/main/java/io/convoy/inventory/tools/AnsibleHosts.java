@@ -1,14 +1,14 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.base.Refusal;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,8 +54,8 @@ final class AnsibleHosts {
         Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
         variables.forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
         for (String name : names) {
-            Host host =
-                    hosts.computeIfAbsent(name, key -> new Host(location, new HashSet<>(), new EnumMap<>(Column.class)));
+            Host host = hosts.computeIfAbsent(
+                    name, key -> new Host(location, new HashSet<>(), new EnumMap<>(Column.class)));
             host.groups().add(group);
             recognisedVariables.forEach(host.variables()::putIfAbsent);
         }
@@ -71,21 +71,27 @@ final class AnsibleHosts {
 
     private void addRow(String name, Host host) {
         List<AnsibleGroup> groupsDeepestFirst = new ArrayList<>(host.groups());
-        groupsDeepestFirst.sort(Comparator.comparingInt(AnsibleGroup::computeDepth).reversed().thenComparing(AnsibleGroup::name));
+        groupsDeepestFirst.sort(
+                Comparator.comparingInt(AnsibleGroup::computeDepth).reversed().thenComparing(AnsibleGroup::name));
         Map<Column, Scalar> facts = resolveVariables(name, host, groupsDeepestFirst);
-        Optional<AnsibleGroup> clusterGroup =
-                groupsDeepestFirst.stream().filter(group -> group.resolveKind().isPresent()).findFirst();
+        Optional<AnsibleGroup> clusterGroup = groupsDeepestFirst.stream()
+                .filter(group -> group.resolveKind().isPresent())
+                .findFirst();
         if (clusterGroup.isEmpty() && !facts.containsKey(Column.KIND)) {
-            String groupName = groupsDeepestFirst.isEmpty() ? ALL_GROUP : groupsDeepestFirst.get(0).name();
+            String groupName = groupsDeepestFirst.isEmpty()
+                    ? ALL_GROUP
+                    : groupsDeepestFirst.get(0).name();
             problems.notes()
                     .addIgnored(
                             host.location(),
-                            "hosts of " + Quoted.of(groupName) + ": none of their groups is named after cassandra or kafka");
+                            "hosts of " + Quoted.of(groupName)
+                                    + ": none of their groups is named after cassandra or kafka");
             return;
         }
         FactRow row = FactRow.fromTool(host.location());
         facts.forEach((column, value) -> row.with(column, value.place(), value.text()));
-        clusterGroup.ifPresent(group -> row.with(Column.KIND, group.resolveKind().orElse("")));
+        clusterGroup.ifPresent(
+                group -> row.with(Column.KIND, group.resolveKind().orElse("")));
         row.with(Column.HOST, name.replaceFirst(":\\d+$", ""));
         if (name.matches("[0-9.]+")) {
             row.with(Column.ADDRESS, name);
@@ -104,7 +110,8 @@ final class AnsibleHosts {
         facts.putAll(collector.getVariables(name));
         host.variables().forEach(facts::putIfAbsent);
         for (AnsibleGroup group : groupsDeepestFirst) {
-            group.listOwnAndAncestorNames().forEach(groupName -> collector.getVariables(groupName).forEach(facts::putIfAbsent));
+            group.listOwnAndAncestorNames()
+                    .forEach(groupName -> collector.getVariables(groupName).forEach(facts::putIfAbsent));
             group.resolveVariables().forEach(facts::putIfAbsent);
         }
         collector.getVariables(ALL_GROUP).forEach(facts::putIfAbsent);
@@ -117,7 +124,8 @@ final class AnsibleHosts {
         collector.guessValue(row, Column.DATACENTER, group.guessDatacenterName(), "inferred from a host group's name");
         List<String> environments = hostGroups.stream()
                 .flatMap(entry -> entry.listOwnAndAncestorNames().stream())
-                .flatMap(entry -> EnvironmentNames.findBySynonym(entry).or(() -> EnvironmentNames.findInName(entry)).stream())
+                .flatMap(entry ->
+                        EnvironmentNames.findBySynonym(entry).or(() -> EnvironmentNames.findInName(entry)).stream())
                 .distinct()
                 .toList();
         if (environments.size() == 1) {

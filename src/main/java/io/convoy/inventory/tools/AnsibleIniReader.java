@@ -35,7 +35,10 @@ final class AnsibleIniReader implements TextFormatReader {
         for (TextLine line : TextLine.splitLines(text, collector.problems())) {
             String content = line.text().strip();
             Matcher section = SECTION.matcher(content);
-            if (content.isEmpty() || content.startsWith("#") || content.startsWith(";") || content.length() > MAX_LINE_LENGTH) {
+            if (content.isEmpty()
+                    || content.startsWith("#")
+                    || content.startsWith(";")
+                    || content.length() > MAX_LINE_LENGTH) {
                 continue;
             }
             if (section.matches()) {
@@ -50,7 +53,8 @@ final class AnsibleIniReader implements TextFormatReader {
                 currentGroup.setVariable(variable[0].strip(), new Scalar(line.location(), unquote(value)));
             } else {
                 String[] parts = content.split("\\s+", 2);
-                hosts.addHosts(parts[0], group, line.location(), parts.length > 1 ? parseVariables(parts[1], line) : Map.of());
+                hosts.addHosts(
+                        parts[0], group, line.location(), parts.length > 1 ? parseVariables(parts[1], line) : Map.of());
             }
         }
         hosts.addAllRows();

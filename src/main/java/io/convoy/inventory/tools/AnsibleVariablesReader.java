@@ -44,8 +44,10 @@ final class AnsibleVariablesReader implements DocumentFormatReader {
     @Override
     public void read(DocumentNode document, FactCollector collector) {
         Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
-        flattenVariables(document).forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
-        collector.storeVariables(document.location().fileName().replaceFirst("\\.(ya?ml|json)$", ""), recognisedVariables);
+        flattenVariables(document)
+                .forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
+        collector.storeVariables(
+                document.location().fileName().replaceFirst("\\.(ya?ml|json)$", ""), recognisedVariables);
     }
 
     /**

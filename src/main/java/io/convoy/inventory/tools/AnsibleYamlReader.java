@@ -40,24 +40,28 @@ final class AnsibleYamlReader implements DocumentFormatReader {
         while (!queue.isEmpty()) {
             PendingGroup pending = queue.remove();
             AnsibleGroup group = hosts.getOrCreateGroup(pending.name());
-            AnsibleVariablesReader.flattenVariables(pending.content().get("vars")).forEach(group::setVariable);
+            AnsibleVariablesReader.flattenVariables(pending.content().get("vars"))
+                    .forEach(group::setVariable);
             pending.content()
                     .get("hosts")
                     .entries()
-                    .forEach((host, variables) ->
-                            hosts.addHosts(host, group, variables.location(), AnsibleVariablesReader.flattenVariables(variables)));
+                    .forEach((host, variables) -> hosts.addHosts(
+                            host, group, variables.location(), AnsibleVariablesReader.flattenVariables(variables)));
             pending.content()
                     .get("hosts")
                     .texts()
-                    .forEach(host ->
-                            hosts.addHosts(host, group, pending.content().location(), AnsibleVariablesReader.flattenVariables(hostVariables.get(host))));
+                    .forEach(host -> hosts.addHosts(
+                            host,
+                            group,
+                            pending.content().location(),
+                            AnsibleVariablesReader.flattenVariables(hostVariables.get(host))));
             pending.content().get("children").texts().forEach(child -> hosts.getOrCreateGroup(child)
                     .addParent(group));
             pending.content().get("children").entries().forEach((name, child) -> {
                 hosts.getOrCreateGroup(name).addParent(group);
                 // Visit each group only once, because an alias may refer to the same group from many places.
-                if (visited.add(
-                        name + " " + child.location().line() + ":" + child.location().column())) {
+                if (visited.add(name + " " + child.location().line() + ":"
+                        + child.location().column())) {
                     queue.add(new PendingGroup(name, child));
                 }
             });

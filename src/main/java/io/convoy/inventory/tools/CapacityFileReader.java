@@ -3,8 +3,8 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 
 /** Reads the list of brokers from Cruise Control's {@code capacity.json}. */
 final class CapacityFileReader implements DocumentFormatReader {
@@ -27,13 +27,19 @@ final class CapacityFileReader implements DocumentFormatReader {
         for (DocumentNode broker : document.get("brokerCapacities").elements()) {
             String id = broker.get("brokerId").text();
             if (id.equals(DEFAULT_BROKER_ID)) {
-                collector.problems().notes().addIgnored(broker.location(), "the capacity of brokers that are not named");
+                collector
+                        .problems()
+                        .notes()
+                        .addIgnored(broker.location(), "the capacity of brokers that are not named");
             } else {
                 collector.add(FactRow.fromTool(broker.location())
                         .with(Column.KIND, "kafka")
                         .with(Column.HOST, "broker-" + id));
             }
         }
-        collector.problems().notes().addIgnored(document.location(), "the capacity values: the inventory records machine types instead");
+        collector
+                .problems()
+                .notes()
+                .addIgnored(document.location(), "the capacity values: the inventory records machine types instead");
     }
 }

@@ -43,12 +43,21 @@ final class CassandraResourceReader implements DocumentFormatReader {
         }
     }
 
-    private static void readDatacenter(String cluster, String name, DocumentNode datacenter, DocumentNode clusterDefaults, FactCollector collector) {
+    private static void readDatacenter(
+            String cluster,
+            String name,
+            DocumentNode datacenter,
+            DocumentNode clusterDefaults,
+            FactCollector collector) {
         String nameOverride = datacenter.get("datacenterName").text();
-        DocumentNode version = datacenter.has("serverVersion") ? datacenter.get("serverVersion") : clusterDefaults.get("serverVersion");
-        List<DocumentNode> racks =
-                (datacenter.has("racks") ? datacenter : clusterDefaults).get("racks").elements();
-        List<String> rackNames = racks.stream().map(rack -> rack.get("name").text()).toList();
+        DocumentNode version = datacenter.has("serverVersion")
+                ? datacenter.get("serverVersion")
+                : clusterDefaults.get("serverVersion");
+        List<DocumentNode> racks = (datacenter.has("racks") ? datacenter : clusterDefaults)
+                .get("racks")
+                .elements();
+        List<String> rackNames =
+                racks.stream().map(rack -> rack.get("name").text()).toList();
         List<String> zones = racks.stream()
                 .map(rack -> rack.getPath("nodeAffinityLabels", ZONE_LABEL).text())
                 .filter(zone -> !zone.isEmpty())

@@ -3,11 +3,11 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.foreign.ResourceTags;
+import io.convoy.inventory.gathering.ClusterKindDetector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
-import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,14 @@ import java.util.stream.Collectors;
  * @param name the machine's own name; if it is empty, the {@code Name} tag is used
  * @param module the Terraform module that created the machine, whose name may indicate the environment
  */
-record CloudMachine(String provider, DocumentNode name, DocumentNode address, DocumentNode zone, DocumentNode type, ResourceTags tags, String module) {
+record CloudMachine(
+        String provider,
+        DocumentNode name,
+        DocumentNode address,
+        DocumentNode zone,
+        DocumentNode type,
+        ResourceTags tags,
+        String module) {
 
     /** Matches the numbered suffix that distinguishes the machines of one cluster. */
     private static final String NODE_SUFFIX = "([-_.]*(node|broker|server|host|instance|vm|member)?[-_.]*\\d+)";
@@ -33,7 +40,8 @@ record CloudMachine(String provider, DocumentNode name, DocumentNode address, Do
     static void addRows(FactCollector collector, List<CloudMachine> machines) {
         Map<String, Long> countsByName =
                 machines.stream().collect(Collectors.groupingBy(CloudMachine::resolveName, Collectors.counting()));
-        machines.forEach(machine -> machine.addRow(collector, countsByName.getOrDefault(machine.resolveName(), 0L) == 1));
+        machines.forEach(
+                machine -> machine.addRow(collector, countsByName.getOrDefault(machine.resolveName(), 0L) == 1));
     }
 
     private String resolveName() {
@@ -64,18 +72,19 @@ record CloudMachine(String provider, DocumentNode name, DocumentNode address, Do
         row.with(Column.PROVIDER, provider)
                 .with(Column.REGION, Regions.normalizeRegion(zoneName))
                 .with(Column.RACK, zoneName);
-        collector.guessValue(row, Column.CLUSTER, deriveClusterName(machineName, zoneName), "inferred from the machine's name");
+        collector.guessValue(
+                row, Column.CLUSTER, deriveClusterName(machineName, zoneName), "inferred from the machine's name");
         EnvironmentNames.findInName(module)
-                .ifPresent(environment ->
-                        collector.guessValue(row, Column.ENVIRONMENT, environment, "inferred from the Terraform module's name"));
+                .ifPresent(environment -> collector.guessValue(
+                        row, Column.ENVIRONMENT, environment, "inferred from the Terraform module's name"));
         collector.add(row);
     }
 
     /** Derives a cluster name by removing the zone and the node's number from the machine's name. */
     private static String deriveClusterName(String machineName, String zone) {
         String zoneSuffix = zone.matches(".*\\d-?[a-z]") ? "|[-_.]\\d?" + zone.charAt(zone.length() - 1) : "";
-        String baseName =
-                (zone.isEmpty() ? machineName : machineName.replace(zone, "")).replaceFirst("(" + NODE_SUFFIX + zoneSuffix + ")+$", "");
+        String baseName = (zone.isEmpty() ? machineName : machineName.replace(zone, ""))
+                .replaceFirst("(" + NODE_SUFFIX + zoneSuffix + ")+$", "");
         return baseName.replaceAll("([-_.])[-_.]+", "$1").replaceFirst("[-_.]((node|broker|server|host)s?)?$", "");
     }
 }

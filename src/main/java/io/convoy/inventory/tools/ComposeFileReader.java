@@ -3,10 +3,10 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.ConfluentVersions;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.VersionExtractor;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,12 +37,13 @@ final class ComposeFileReader implements DocumentFormatReader {
     @Override
     public void read(DocumentNode document, FactCollector collector) {
         Set<String> clusterIds = document.get("services").entries().values().stream()
-                .map(service -> readEnvironmentVariables(service.get("environment")).getOrDefault("CLUSTER_ID", ""))
+                .map(service ->
+                        readEnvironmentVariables(service.get("environment")).getOrDefault("CLUSTER_ID", ""))
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toSet());
         document.get("services").entries().forEach((name, service) -> {
-            Matcher image =
-                    IMAGE.matcher(VARIABLE_WITH_DEFAULT.matcher(service.get("image").text()).replaceAll("$1"));
+            Matcher image = IMAGE.matcher(
+                    VARIABLE_WITH_DEFAULT.matcher(service.get("image").text()).replaceAll("$1"));
             Optional<String> kind = image.matches() ? detectKind(image.group(1)) : Optional.empty();
             Map<String, String> environment = readEnvironmentVariables(service.get("environment"));
             if (kind.isEmpty()
@@ -70,7 +71,8 @@ final class ComposeFileReader implements DocumentFormatReader {
     }
 
     private static String parseVersion(Matcher image) {
-        String tag = VersionExtractor.extractNumber(Optional.ofNullable(image.group(2)).orElse(""))
+        String tag = VersionExtractor.extractNumber(
+                        Optional.ofNullable(image.group(2)).orElse(""))
                 .replaceFirst("-.*", "");
         String version = image.group(1).startsWith("cp-") ? ConfluentVersions.toKafkaVersion(tag) : tag;
         return version.matches("\\d+(\\.\\d+){1,3}") ? version : "";
@@ -83,7 +85,8 @@ final class ComposeFileReader implements DocumentFormatReader {
                 case "CASSANDRA_CLUSTER_NAME" -> row.with(Column.CLUSTER, value);
                 case "CASSANDRA_DC" -> row.with(Column.DATACENTER, value);
                 case "CASSANDRA_RACK", "KAFKA_BROKER_RACK", "KAFKA_CFG_BROKER_RACK" -> row.with(Column.RACK, value);
-                case "KAFKA_ZOOKEEPER_CONNECT", "KAFKA_CFG_ZOOKEEPER_CONNECT" -> ServerPropertiesReader.parseZooKeeperConnect(value, row);
+                case "KAFKA_ZOOKEEPER_CONNECT", "KAFKA_CFG_ZOOKEEPER_CONNECT" ->
+                    ServerPropertiesReader.parseZooKeeperConnect(value, row);
                 case "KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES" -> row.with(Column.METADATA, "kraft");
                 default -> {}
             }

@@ -14,13 +14,15 @@ import java.util.Set;
 public final class ExternalFormats {
 
     /** The readers for command output, which is distinctive enough to be tried first. */
-    private static final List<TextFormatReader> COMMAND_OUTPUT_READERS = List.of(new NodetoolOutputReader(), new TopicDescriptionReader());
+    private static final List<TextFormatReader> COMMAND_OUTPUT_READERS =
+            List.of(new NodetoolOutputReader(), new TopicDescriptionReader());
 
     /**
      * The readers for simple line-based formats. They are tried late, because a YAML document may contain similar
      * lines.
      */
-    private static final List<TextFormatReader> CONFIG_FILE_READERS = List.of(new ServerPropertiesReader(), new AnsibleIniReader());
+    private static final List<TextFormatReader> CONFIG_FILE_READERS =
+            List.of(new ServerPropertiesReader(), new AnsibleIniReader());
 
     private static final List<DocumentFormatReader> DOCUMENT_READERS = List.of(
             new CassandraResourceReader(),
@@ -51,7 +53,8 @@ public final class ExternalFormats {
         return readWithFirstMatch(CONFIG_FILE_READERS, text, collector);
     }
 
-    private static Optional<ImportFormat> readWithFirstMatch(List<TextFormatReader> readers, String text, FactCollector collector) {
+    private static Optional<ImportFormat> readWithFirstMatch(
+            List<TextFormatReader> readers, String text, FactCollector collector) {
         Optional<TextFormatReader> match =
                 readers.stream().filter(reader -> reader.canRead(text)).findFirst();
         match.ifPresent(reader -> reader.read(text, collector));
@@ -65,8 +68,9 @@ public final class ExternalFormats {
         for (DocumentNode document : documents.stream()
                 .flatMap(item -> unwrapList(new DocumentNode(item)).stream())
                 .toList()) {
-            Optional<DocumentFormatReader> match =
-                    DOCUMENT_READERS.stream().filter(reader -> reader.canRead(document)).findFirst();
+            Optional<DocumentFormatReader> match = DOCUMENT_READERS.stream()
+                    .filter(reader -> reader.canRead(document))
+                    .findFirst();
             match.ifPresentOrElse(reader -> reader.read(document, collector), () -> unrecognised.add(document));
             match.map(DocumentFormatReader::format).ifPresent(formats::add);
         }
@@ -74,7 +78,9 @@ public final class ExternalFormats {
             unrecognised.forEach(document -> collector
                     .problems()
                     .notes()
-                    .addIgnored(document.location(), "'" + document.get("kind", "name").text() + "' describes no cluster"));
+                    .addIgnored(
+                            document.location(),
+                            "'" + document.get("kind", "name").text() + "' describes no cluster"));
         }
         return formats;
     }

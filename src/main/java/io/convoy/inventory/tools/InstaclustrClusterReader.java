@@ -2,11 +2,11 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
+import io.convoy.inventory.gathering.ClusterKindDetector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
-import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.FactRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,7 +32,8 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
     public boolean canRead(DocumentNode document) {
         return document.get("apiVersion").text().startsWith(API_GROUP_PREFIX)
                 || (document.has(NAME_KEYS)
-                        && (document.has(DATACENTER_KEYS) || (document.has("nodeCount") && document.has(VERSION_KEYS))));
+                        && (document.has(DATACENTER_KEYS)
+                                || (document.has("nodeCount") && document.has(VERSION_KEYS))));
     }
 
     @Override
@@ -46,10 +47,12 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(document.location(), "cluster '" + name.text() + "' is neither of Cassandra nor of Kafka");
+                    .addIgnored(
+                            document.location(), "cluster '" + name.text() + "' is neither of Cassandra nor of Kafka");
             return;
         }
-        DocumentNode statedVersion = cluster.get(kind.get() + "Version", kind.get() + "_version", "version", "bundleVersion");
+        DocumentNode statedVersion =
+                cluster.get(kind.get() + "Version", kind.get() + "_version", "version", "bundleVersion");
         DocumentNode version = statedVersion.text().isEmpty() ? bundle.get("version") : statedVersion;
         String tier = cluster.get("slaTier", "sla_tier", "sla").text();
         String environment = EnvironmentNames.findBySynonym(tier).orElse("");
@@ -61,7 +64,8 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
         };
         List<DocumentNode> datacenters = listDatacenters(cluster);
         for (DocumentNode datacenter : datacenters.isEmpty() ? List.of(cluster) : datacenters) {
-            new InstaclustrDatacenter(datacenter, findDatacenterStatus(document, datacenter), cluster).addRows(collector, fillClusterColumns);
+            new InstaclustrDatacenter(datacenter, findDatacenterStatus(document, datacenter), cluster)
+                    .addRows(collector, fillClusterColumns);
         }
     }
 

@@ -5,8 +5,8 @@ import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -55,13 +55,13 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
 
     private void fillDatacenterColumns(FactRow row) {
         DocumentNode provider = spec.get("cloudProvider", "cloud_provider", "provider", "cluster_provider");
-        String name =
-                spec.equals(cluster) ? "" : spec.get("name", "cdcName").text();
+        String name = spec.equals(cluster) ? "" : spec.get("name", "cdcName").text();
         // The older formats name a datacenter after its region, or give the region in place of the datacenter.
         String region = spec.get("region", "data_centre").text();
         row.with(
                         Column.PROVIDER,
-                        Regions.normalizeProvider(provider.text() + provider.get("name").text()))
+                        Regions.normalizeProvider(
+                                provider.text() + provider.get("name").text()))
                 .with(Column.REGION, Regions.normalizeRegion(region.isEmpty() ? name : region))
                 .with(Column.DATACENTER, name.replace(' ', '_'))
                 .with(Column.NODE_SIZE, spec.get(NODE_SIZE_KEYS).text());

@@ -43,7 +43,8 @@ final class MskClusterReader implements DocumentFormatReader {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(cluster.location(), "'" + cluster.get("ClusterName").text() + "' is being deleted");
+                    .addIgnored(
+                            cluster.location(), "'" + cluster.get("ClusterName").text() + "' is being deleted");
             return;
         }
         if (cluster.get("ClusterType").text().equals("SERVERLESS")) {
@@ -86,7 +87,14 @@ final class MskClusterReader implements DocumentFormatReader {
     }
 
     private record MskCluster(
-            DocumentNode name, DocumentNode version, int brokers, DocumentNode zones, DocumentNode nodeSize, DocumentNode arn, DocumentNode zookeeper, ResourceTags tags) {
+            DocumentNode name,
+            DocumentNode version,
+            int brokers,
+            DocumentNode zones,
+            DocumentNode nodeSize,
+            DocumentNode arn,
+            DocumentNode zookeeper,
+            ResourceTags tags) {
 
         private void addRows(FactCollector collector) {
             String[] arnParts = arn.text().split(":", 5);

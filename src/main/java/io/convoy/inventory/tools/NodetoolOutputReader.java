@@ -1,11 +1,11 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.foreign.Regions;
+import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Comparator;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceLocation;
-import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.foreign.Regions;
+import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,9 +69,16 @@ final class ServerPropertiesReader implements TextFormatReader {
         Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
         Matcher version = VERSION.matcher(properties.getOrDefault("inter.broker.protocol.version", ""));
         collector.guessValue(
-                row, Column.VERSION, version.matches() ? version.group(1) : "", "inferred from inter.broker.protocol.version");
+                row,
+                Column.VERSION,
+                version.matches() ? version.group(1) : "",
+                "inferred from inter.broker.protocol.version");
         String chroot = row.getText(Column.CHROOT);
-        collector.guessValue(row, Column.CLUSTER, chroot.substring(chroot.lastIndexOf('/') + 1), "inferred from the ZooKeeper chroot");
+        collector.guessValue(
+                row,
+                Column.CLUSTER,
+                chroot.substring(chroot.lastIndexOf('/') + 1),
+                "inferred from the ZooKeeper chroot");
         collector.add(row);
     }
 
@@ -84,11 +91,12 @@ final class ServerPropertiesReader implements TextFormatReader {
 
     /** Takes the node's address from the first usable listener, and the contact point from the first plaintext one. */
     private static void parseListeners(Map<String, String> properties, FactRow row) {
-        List<String> protocols = List.of(properties.getOrDefault("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT")
+        List<String> protocols = List.of(properties
+                .getOrDefault("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT")
                 .split("\\s*,\\s*"));
         String controllerListeners = properties.getOrDefault("controller.listener.names", "CONTROLLER");
-        Matcher listener =
-                LISTENER.matcher(properties.getOrDefault("advertised.listeners", properties.getOrDefault("listeners", "")));
+        Matcher listener = LISTENER.matcher(
+                properties.getOrDefault("advertised.listeners", properties.getOrDefault("listeners", "")));
         while (listener.find()) {
             String host = listener.group(2);
             if (!host.equals("0.0.0.0") && !controllerListeners.contains(listener.group(1))) {

@@ -4,8 +4,8 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.KafkaCluster;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,9 @@ final class StrimziResourceReader implements DocumentFormatReader {
         collector.add(row);
         // With node pools, which KRaft always uses, spec.kafka.replicas is ignored but may still be present.
         boolean hasPools = !hasZooKeeper
-                || document.getPath("metadata", "annotations", NODE_POOLS_ANNOTATION).text().equals("enabled");
+                || document.getPath("metadata", "annotations", NODE_POOLS_ANNOTATION)
+                        .text()
+                        .equals("enabled");
         if (!hasPools && kafka.get("replicas").intValue() > 0) {
             new NodeDistribution(kafka.get("replicas").intValue(), List.of("unknown"))
                     .addRows(collector, kafka.location(), brokerRow -> brokerRow.with(Column.CLUSTER, name));
@@ -65,7 +67,9 @@ final class StrimziResourceReader implements DocumentFormatReader {
      * nothing.
      */
     private static boolean isMigratedToKraft(DocumentNode document) {
-        return document.getPath("metadata", "annotations", "strimzi.io/kraft").text().equals("enabled")
+        return document.getPath("metadata", "annotations", "strimzi.io/kraft")
+                        .text()
+                        .equals("enabled")
                 || document.getPath("status", "kafkaMetadataState").text().equals("KRaft");
     }
 
@@ -98,7 +102,8 @@ final class StrimziResourceReader implements DocumentFormatReader {
                 .map(listener -> listener.get("name").text())
                 .toList();
         return document.getPath("status", "listeners").elements().stream()
-                .filter(listener -> openListeners.contains(listener.get("name", "type").text()))
+                .filter(listener ->
+                        openListeners.contains(listener.get("name", "type").text()))
                 .map(listener -> listener.get("bootstrapServers").text())
                 .findFirst()
                 .orElse("");
@@ -112,8 +117,11 @@ final class StrimziResourceReader implements DocumentFormatReader {
             return;
         }
         collector.problems().notes().addGuess(document.location(), "node pool '" + name + "' is treated as a rack");
-        new NodeDistribution(spec.get("replicas").intValue(), List.of(name)).addRows(collector, spec.location(), row -> row.with(
-                        Column.KIND, "kafka")
-                .with(Column.CLUSTER, document.getPath("metadata", "labels", CLUSTER_LABEL).text()));
+        new NodeDistribution(spec.get("replicas").intValue(), List.of(name))
+                .addRows(collector, spec.location(), row -> row.with(Column.KIND, "kafka")
+                        .with(
+                                Column.CLUSTER,
+                                document.getPath("metadata", "labels", CLUSTER_LABEL)
+                                        .text()));
     }
 }

@@ -35,12 +35,14 @@ final class TerraformStateReader implements DocumentFormatReader {
             }
         }
         Deque<DocumentNode> modules = new ArrayDeque<>();
-        modules.add((document.has("values") ? document.get("values") : document.get("planned_values")).get("root_module"));
+        modules.add(
+                (document.has("values") ? document.get("values") : document.get("planned_values")).get("root_module"));
         while (!modules.isEmpty()) {
             DocumentNode module = modules.remove();
             module.get("resources")
                     .elements()
-                    .forEach(resource -> readResource(resource, resource.get("values"), collector, machines, skippedTypes));
+                    .forEach(resource ->
+                            readResource(resource, resource.get("values"), collector, machines, skippedTypes));
             modules.addAll(module.get("child_modules").elements());
         }
         CloudMachine.addRows(collector, machines);
@@ -53,7 +55,11 @@ final class TerraformStateReader implements DocumentFormatReader {
     }
 
     private static void readResource(
-            DocumentNode resource, DocumentNode values, FactCollector collector, List<CloudMachine> machines, Set<String> skippedTypes) {
+            DocumentNode resource,
+            DocumentNode values,
+            FactCollector collector,
+            List<CloudMachine> machines,
+            Set<String> skippedTypes) {
         String type = resource.get("type").text();
         if (resource.get("mode").text().equals("data")) {
             return;
@@ -66,8 +72,8 @@ final class TerraformStateReader implements DocumentFormatReader {
         switch (type) {
             case "aws_msk_cluster" -> MskClusterReader.readTerraformResource(values, collector);
             case "aws_instance", "aws_spot_instance_request" ->
-                machines.add(
-                        toMachine("aws", module, values, values.get("private_ip"), "availability_zone", "instance_type"));
+                machines.add(toMachine(
+                        "aws", module, values, values.get("private_ip"), "availability_zone", "instance_type"));
             case "google_compute_instance" ->
                 machines.add(toMachine(
                         "gcp",

@@ -1,11 +1,11 @@
 package io.convoy.inventory.tools;
 
+import io.convoy.base.Plurals;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.FactCollector;
-import io.convoy.base.Plurals;
+import io.convoy.inventory.gathering.FactRow;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -46,15 +46,16 @@ final class TopicDescriptionReader implements TextFormatReader {
                         .forEach(brokers::add);
             }
         }
-        brokers.forEach(id -> collector.add(FactRow.fromTool(collector.problems().rootLocation(1, 1))
-                .with(Column.KIND, "kafka")
-                .with(Column.HOST, "broker-" + id)));
+        brokers.forEach(
+                id -> collector.add(FactRow.fromTool(collector.problems().rootLocation(1, 1))
+                        .with(Column.KIND, "kafka")
+                        .with(Column.HOST, "broker-" + id)));
         collector
                 .problems()
                 .notes()
                 .addSummary(
                         collector.problems().rootLocation(1, 1),
-                        Plurals.format(topics.size(), "topic") + " with " + Plurals.format(partitions, "partition") + " on "
-                                + Plurals.format(brokers.size(), "broker"));
+                        Plurals.format(topics.size(), "topic") + " with " + Plurals.format(partitions, "partition")
+                                + " on " + Plurals.format(brokers.size(), "broker"));
     }
 }

@@ -73,7 +73,8 @@ public final class AclReader {
         return readVisibility(brokers, listLiveBrokers(), previouslyHidden);
     }
 
-    private TopicVisibility readVisibility(Collection<Integer> requestedBrokers, Set<Integer> liveBrokers, Set<String> previouslyHidden) {
+    private TopicVisibility readVisibility(
+            Collection<Integer> requestedBrokers, Set<Integer> liveBrokers, Set<String> previouslyHidden) {
         List<BrokerLogs> brokers = readLogDirectories(requestedBrokers, liveBrokers);
         Set<String> listed = listTopics();
         Set<String> unlisted = new HashSet<>(previouslyHidden);

@@ -47,8 +47,8 @@ public record LoginRights(
                 .filter(operation -> onCluster
                         .filter(allowed -> !allowed.contains(operation))
                         .isPresent())
-                .forEach(operation ->
-                        findings.add(missingRightFinding(operation, "the cluster", "to reassign partitions and configure brokers")));
+                .forEach(operation -> findings.add(
+                        missingRightFinding(operation, "the cluster", "to reassign partitions and configure brokers")));
         checkTopics(AclOperation.READ, InternalTopics::isUserTopic, "to list their producers")
                 .ifPresent(findings::add);
         if (cluster.target().flatMap(MigrationTarget::throttle).isPresent()) {
@@ -65,7 +65,10 @@ public record LoginRights(
     /** Lists the missing rights in the source for a migration to a second cluster. */
     public List<Finding> checkTwoClusters() {
         List<Finding> findings = checkVisibility();
-        checkTopics(AclOperation.READ, InternalTopics::isUserTopic, "to verify that their last records are copied or read")
+        checkTopics(
+                        AclOperation.READ,
+                        InternalTopics::isUserTopic,
+                        "to verify that their last records are copied or read")
                 .ifPresent(findings::add);
         return findings;
     }
@@ -88,7 +91,8 @@ public record LoginRights(
             findings.add(new Finding(
                     Severity.WARNING,
                     "hidden topics",
-                    "Convoy cannot show that its login would see topics named " + MigrationBlocker.abbreviateList(patterns)
+                    "Convoy cannot show that its login would see topics named "
+                            + MigrationBlocker.abbreviateList(patterns)
                             + ". If a broker's log directories cannot be read, for example once it has"
                             + " stopped, its deletion waits for that right or for an override.",
                     HOW_TO_GRANT));
@@ -105,7 +109,8 @@ public record LoginRights(
                 .toList();
         return lacking.isEmpty()
                 ? Optional.empty()
-                : Optional.of(missingRightFinding(operation, "topics " + MigrationBlocker.abbreviateList(lacking), purpose));
+                : Optional.of(
+                        missingRightFinding(operation, "topics " + MigrationBlocker.abbreviateList(lacking), purpose));
     }
 
     private static Finding missingRightFinding(AclOperation operation, String resource, String purpose) {

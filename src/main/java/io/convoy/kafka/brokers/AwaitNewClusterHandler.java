@@ -5,8 +5,8 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.LiveBrokers;
@@ -56,25 +56,30 @@ public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
         NewBrokerCheck check = new NewBrokerCheck(
                 step.datacenter(), step.brokers(), step.settings().orElse(Map.of()));
         return check.awaitRegistration(liveBrokers)
-                .orElseGet(() -> compareSettings(step, context.cluster(), destination.readBrokerConfigs(check.brokerIds())));
+                .orElseGet(() ->
+                        compareSettings(step, context.cluster(), destination.readBrokerConfigs(check.brokerIds())));
     }
 
-    private Outcome compareSettings(FoundCluster step, Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
-        TopicAndGroupAdmin source =
-                connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name());
+    private Outcome compareSettings(
+            FoundCluster step, Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
+        TopicAndGroupAdmin source = connections.getTopicAdminForSide(
+                cluster, MigrationNodes.of(cluster).source().name());
         List<BrokerId> referenceBroker = source.readLiveBrokers().ids().stream()
                 .sorted()
                 .limit(1)
                 .map(BrokerId::new)
                 .toList();
-        Map<String, String> plannedSettings = step.settings().orElseGet(() -> plannedByEarlierRelease(cluster, newBrokerConfigs));
+        Map<String, String> plannedSettings =
+                step.settings().orElseGet(() -> plannedByEarlierRelease(cluster, newBrokerConfigs));
         return new NewBrokerCheck(step.datacenter(), step.brokers(), plannedSettings)
-                .compareSettings(cluster, step.clusterId(), source.readBrokerConfigs(referenceBroker), newBrokerConfigs);
+                .compareSettings(
+                        cluster, step.clusterId(), source.readBrokerConfigs(referenceBroker), newBrokerConfigs);
     }
 
-    private static Map<String, String> plannedByEarlierRelease(Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
-        Map<String, String> plannedSettings =
-                new TreeMap<>(BrokerConfiguration.ofFirstBroker(newBrokerConfigs).runtime().effective());
+    private static Map<String, String> plannedByEarlierRelease(
+            Cluster cluster, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
+        Map<String, String> plannedSettings = new TreeMap<>(
+                BrokerConfiguration.ofFirstBroker(newBrokerConfigs).runtime().effective());
         plannedSettings.keySet().retainAll(KEYS_SET_BY_EARLIER_RELEASES);
         plannedSettings.putAll(Provisioning.of(cluster).serverSettings());
         return plannedSettings;

@@ -29,7 +29,8 @@ record BrokerDiagnosis(KafkaView view) {
 
     ObservedNode diagnoseNode(Node node, String datacenter, NodeRole role) {
         Optional<LiveBroker> liveBroker = node.address().flatMap(view::findBrokerByHost);
-        return liveBroker.map(broker -> diagnoseLiveBroker(node, datacenter, broker.id()))
+        return liveBroker
+                .map(broker -> diagnoseLiveBroker(node, datacenter, broker.id()))
                 .orElseGet(() -> diagnoseAbsentBroker(node, datacenter, role));
     }
 
@@ -41,7 +42,8 @@ record BrokerDiagnosis(KafkaView view) {
                 .filter(replicas ->
                         replicas.existing().contains(id) && !replicas.inSync().contains(id))
                 .count();
-        NodeLifecycle lifecycle = adding > 0 ? NodeLifecycle.REBUILDING : removing > 0 ? NodeLifecycle.LEAVING : NodeLifecycle.RUNNING;
+        NodeLifecycle lifecycle =
+                adding > 0 ? NodeLifecycle.REBUILDING : removing > 0 ? NodeLifecycle.LEAVING : NodeLifecycle.RUNNING;
         Optional<Operation> operation = adding + removing == 0
                 ? Optional.empty()
                 : Optional.of(new Operation("reassignment", OptionalDouble.empty(), OptionalLong.empty()));
@@ -59,18 +61,23 @@ record BrokerDiagnosis(KafkaView view) {
 
     private ObservedNode diagnoseAbsentBroker(Node node, String datacenter, NodeRole role) {
         if (role == NodeRole.TO_COME) {
-            return toObservedNode(node, datacenter, new BrokerStatus(NodeLifecycle.PLANNED, Optional.empty(), "It has not joined yet"));
+            return toObservedNode(
+                    node,
+                    datacenter,
+                    new BrokerStatus(NodeLifecycle.PLANNED, Optional.empty(), "It has not joined yet"));
         }
         Set<BrokerId> downBrokers = findDownReplicaHolders();
         return toObservedNode(
                 node,
                 datacenter,
                 downBrokers.isEmpty()
-                        ? new BrokerStatus(NodeLifecycle.DELETED, Optional.empty(), "It is gone, and no replica is missing")
+                        ? new BrokerStatus(
+                                NodeLifecycle.DELETED, Optional.empty(), "It is gone, and no replica is missing")
                         : new BrokerStatus(
                                 NodeLifecycle.UNREACHABLE,
                                 Optional.empty(),
-                                "No broker is alive at its address; replicas of brokers " + downBrokers + " are missing"));
+                                "No broker is alive at its address; replicas of brokers " + downBrokers
+                                        + " are missing"));
     }
 
     /**

@@ -45,7 +45,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
     private final RetiringVoterRemover voterRemover;
     private final DrainedBrokerStopper brokerStopper;
 
-    public BrokerMembership(KafkaConnections connections, MovePartitionsHandler moveHandler, ProvisionerSelector provisioners) {
+    public BrokerMembership(
+            KafkaConnections connections, MovePartitionsHandler moveHandler, ProvisionerSelector provisioners) {
         this.connections = connections;
         this.moveHandler = moveHandler;
         this.lateReplicaMover = new LateReplicaMover(moveHandler);
@@ -72,7 +73,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
         }
         Set<Integer> leavingIds = collectBrokerIds(step.nodes(), liveBrokers);
         Set<Integer> requestedIds = collectBrokerIds(nodes, liveBrokers);
-        DrainedBrokerStopper.findStoppedAndEmpty(requestedIds, liveBrokers, replicas.keySet()).forEach(liveCluster::unregisterBroker);
+        DrainedBrokerStopper.findStoppedAndEmpty(requestedIds, liveBrokers, replicas.keySet())
+                .forEach(liveCluster::unregisterBroker);
         return requestedIds.stream().anyMatch(id -> replicas.containsKey(new BrokerId(id)))
                 ? Optional.of(lateReplicaMover.drainBrokers(leavingIds, liveBrokers, replicas.keySet(), context))
                 : Optional.empty();
@@ -89,7 +91,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
                 .filter(node -> !Collections.disjoint(collectBrokerIds(List.of(node), liveBrokers), liveBrokers.ids()))
                 .map(node -> NodeOrder.of(context.cluster(), step, node))
                 .toList();
-        return voterRemover.removeNextVoter(collectBrokerIds(nodes, liveBrokers), liveCluster, step, context)
+        return voterRemover
+                .removeNextVoter(collectBrokerIds(nodes, liveBrokers), liveCluster, step, context)
                 .or(() -> brokerStopper.stopBrokers(context.cluster(), runningNodes))
                 .map(outcome -> extendPollDelay(outcome, liveBrokers.brokers().size()));
     }
@@ -116,20 +119,24 @@ public final class BrokerMembership implements NodeMembershipCheck {
 
     private static boolean clusterSurvives(Cluster cluster, RetireNodes step) {
         return step.nodes().stream().anyMatch(node -> node.number().isPresent())
-                || cluster.target().map(MigrationTarget::strategy).equals(Optional.of(SharedClusterPlanBuilder.STRATEGY));
+                || cluster.target()
+                        .map(MigrationTarget::strategy)
+                        .equals(Optional.of(SharedClusterPlanBuilder.STRATEGY));
     }
 
     /**
      * Explains why a node may still hold replicas: it is down and the plan has no broker id for it, while brokers with
      * replicas are down too. Returns empty if there is no such node.
      */
-    static Optional<String> describeUnidentifiedNode(List<PlannedNode> nodes, LiveBrokers liveBrokers, Map<BrokerId, Long> replicas) {
+    static Optional<String> describeUnidentifiedNode(
+            List<PlannedNode> nodes, LiveBrokers liveBrokers, Map<BrokerId, Long> replicas) {
         List<BrokerId> downBrokers = replicas.keySet().stream()
                 .filter(broker -> liveBrokers.findBroker(broker.value()).isEmpty())
                 .sorted()
                 .toList();
         return nodes.stream()
-                .filter(node -> !downBrokers.isEmpty() && findBrokerId(node, liveBrokers).isEmpty())
+                .filter(node -> !downBrokers.isEmpty()
+                        && findBrokerId(node, liveBrokers).isEmpty())
                 .findFirst()
                 .map(node -> "Node " + node.name() + " is down, and so are brokers " + downBrokers
                         + ", which have replicas. It is not deleted as long as it may be one of them: start it again");

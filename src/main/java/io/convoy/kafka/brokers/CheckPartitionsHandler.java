@@ -1,15 +1,15 @@
 package io.convoy.kafka.brokers;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.KafkaView;
-import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.plan.model.Finding;
@@ -40,8 +40,9 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     public Outcome advance(CheckPartitions step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
         KafkaView view = liveCluster.readState();
-        List<MigrationBlocker> blockers = new ArrayList<>(SharedClusterPlanBuilder.findBlockers(
-                SharedClusterMigration.fromSnapshot(MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
+        List<MigrationBlocker> blockers =
+                new ArrayList<>(SharedClusterPlanBuilder.findBlockers(SharedClusterMigration.fromSnapshot(
+                                MigrationNodes.of(context.cluster()), view, liveCluster.readQuorum())
                         .withDetails(liveCluster, context.now())));
         liveCluster.withAdmin(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)

@@ -60,7 +60,8 @@ record DrainedBrokerStopper(ProvisionerSelector provisioners) {
     }
 
     /** Returns the leaving brokers that can be unregistered, because they are down and have no replicas. */
-    static List<BrokerId> findStoppedAndEmpty(Set<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {
+    static List<BrokerId> findStoppedAndEmpty(
+            Set<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {
         return leavingIds.stream()
                 .filter(id -> liveBrokers.findBroker(id).isEmpty())
                 .map(BrokerId::new)

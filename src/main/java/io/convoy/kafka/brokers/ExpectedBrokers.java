@@ -41,13 +41,15 @@ final class ExpectedBrokers {
         racks = new HashMap<>(KafkaFacts.findSourceRacks(position.plan().facts()));
         if (position.startedSteps(ProvisionNodes.class).findAny().isPresent()
                 || position.undoneSteps(RetireNodes.class).findAny().isPresent()) {
-            listPlannedBrokers(position).forEach(broker -> racks.put(broker.id(), KafkaFacts.describeRack(broker.rack())));
+            listPlannedBrokers(position)
+                    .forEach(broker -> racks.put(broker.id(), KafkaFacts.describeRack(broker.rack())));
         }
         unregistered = position.completedSteps(LeaveBrokers.class)
                 .flatMap(leave -> leave.brokers().stream())
                 .map(PlannedBroker::id)
                 .collect(Collectors.toSet());
-        boolean votersAreChanging = Stream.concat(position.currentSteps(MoveControllers.class), position.currentSteps(RetireNodes.class))
+        boolean votersAreChanging = Stream.concat(
+                        position.currentSteps(MoveControllers.class), position.currentSteps(RetireNodes.class))
                 .findAny()
                 .isPresent();
         voters = position.completedSteps(MoveControllers.class)

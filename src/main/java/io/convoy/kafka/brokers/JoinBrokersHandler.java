@@ -43,7 +43,8 @@ public class JoinBrokersHandler implements StatelessHandler<JoinBrokers> {
                 .orElseGet(() -> check.compareSettings(
                         context.cluster(),
                         liveBrokers.clusterId(),
-                        liveCluster.readBrokerConfigs(firstOldBroker(liveBrokers, check.brokerIds(), context.cluster())),
+                        liveCluster.readBrokerConfigs(
+                                firstOldBroker(liveBrokers, check.brokerIds(), context.cluster())),
                         liveCluster.readBrokerConfigs(check.brokerIds())));
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.kafka.brokers;
 
-import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
@@ -39,7 +39,10 @@ public final class KafkaChangeProbe implements DriftProbe {
         ExpectedBrokers expectedBrokers = new ExpectedBrokers(position);
         return Stream.of(
                         expectedBrokers.findDifferences(view),
-                        liveCluster.readQuorum().map(expectedBrokers::findDifferences).orElse(List.of()),
+                        liveCluster
+                                .readQuorum()
+                                .map(expectedBrokers::findDifferences)
+                                .orElse(List.of()),
                         new ExpectedReplicas(position).findDifferences(view.partitions()))
                 .flatMap(List::stream)
                 .toList();

@@ -1,8 +1,8 @@
 package io.convoy.kafka.brokers;
 
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kafka.client.KafkaConnections;
@@ -44,7 +44,8 @@ final class KafkaStatusProbe implements StatusProbe {
                 .map(SharedClusterPlanBuilder.STRATEGY::equals)
                 .orElse(true);
         if (isSharedCluster) {
-            BrokerDiagnosis diagnosis = new BrokerDiagnosis(connections.getCluster(cluster).readState());
+            BrokerDiagnosis diagnosis =
+                    new BrokerDiagnosis(connections.getCluster(cluster).readState());
             return diagnoseNodes(cluster, diagnosis, diagnosis);
         }
         MigrationNodes migrationNodes = MigrationNodes.of(cluster);
@@ -63,8 +64,8 @@ final class KafkaStatusProbe implements StatusProbe {
      */
     private Optional<BrokerDiagnosis> tryDiagnose(Cluster cluster, Datacenter datacenter, List<String> failures) {
         try {
-            return Optional.of(
-                    new BrokerDiagnosis(connections.getTopicAdminForSide(cluster, datacenter.name()).readState()));
+            return Optional.of(new BrokerDiagnosis(
+                    connections.getTopicAdminForSide(cluster, datacenter.name()).readState()));
         } catch (UnreachableKafkaException e) {
             LOG.debugf("%s of %s: %s", datacenter.name(), cluster.name(), e.getMessage());
             failures.add(datacenter.name() + ": " + e.getMessage());
@@ -72,20 +73,22 @@ final class KafkaStatusProbe implements StatusProbe {
         }
     }
 
-    private static List<ObservedNode> diagnoseNodes(Cluster cluster, BrokerDiagnosis sourceDiagnosis, BrokerDiagnosis targetDiagnosis) {
+    private static List<ObservedNode> diagnoseNodes(
+            Cluster cluster, BrokerDiagnosis sourceDiagnosis, BrokerDiagnosis targetDiagnosis) {
         List<ObservedNode> nodes = new ArrayList<>();
         for (Datacenter datacenter : cluster.datacenters()) {
             datacenter
                     .nodes(cluster.name())
-                    .forEach(node -> nodes.add(sourceDiagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.PRESENT)));
+                    .forEach(node -> nodes.add(
+                            sourceDiagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.PRESENT)));
         }
         cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
                 .map(TargetDatacenter::datacenter)
                 .forEach(datacenter -> datacenter
                         .nodes(cluster.name())
-                        .forEach(node ->
-                                nodes.add(targetDiagnosis.diagnoseNode(node, datacenter.name(), BrokerDiagnosis.NodeRole.TO_COME))));
+                        .forEach(node -> nodes.add(targetDiagnosis.diagnoseNode(
+                                node, datacenter.name(), BrokerDiagnosis.NodeRole.TO_COME))));
         return nodes;
     }
 }

@@ -25,14 +25,21 @@ record LateReplicaMover(MovePartitionsHandler moveHandler) {
     private static final Duration IMMEDIATE_POLL_DELAY = Duration.ofMillis(200);
 
     /** Advances the reassignment from the leaving brokers to the remaining ones by one poll. */
-    Outcome drainBrokers(Collection<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders, StepContext context) {
+    Outcome drainBrokers(
+            Collection<Integer> leavingIds,
+            LiveBrokers liveBrokers,
+            Set<BrokerId> replicaHolders,
+            StepContext context) {
         if (leavingIds.containsAll(liveBrokers.ids())) {
             return new Outcome.Blocked(
                     "Brokers " + leavingIds.stream().sorted().toList()
                             + " hold partitions, and no broker that stays is up. None of them is deleted",
                     Duration.ofSeconds(10));
         }
-        Outcome outcome = moveHandler.moveLatePartitions(createMoveStep(leavingIds, listRemainingBrokers(leavingIds, liveBrokers, replicaHolders), context.cluster()), context);
+        Outcome outcome = moveHandler.moveLatePartitions(
+                createMoveStep(
+                        leavingIds, listRemainingBrokers(leavingIds, liveBrokers, replicaHolders), context.cluster()),
+                context);
         return outcome instanceof Outcome.Done
                 ? Outcome.waiting("The partitions that were created meanwhile have moved away", IMMEDIATE_POLL_DELAY)
                 : addProgressNote(outcome);
@@ -42,7 +49,8 @@ record LateReplicaMover(MovePartitionsHandler moveHandler) {
      * Returns the brokers that remain in the cluster. One that is down but has replicas is included: the reassignment
      * waits for it, and eventually continues without it.
      */
-    static List<Integer> listRemainingBrokers(Collection<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {
+    static List<Integer> listRemainingBrokers(
+            Collection<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {
         return Stream.concat(liveBrokers.ids().stream(), replicaHolders.stream().map(BrokerId::value))
                 .filter(id -> !leavingIds.contains(id))
                 .distinct()
@@ -54,12 +62,14 @@ record LateReplicaMover(MovePartitionsHandler moveHandler) {
         return outcome instanceof Outcome.Waiting waiting
                 ? new Outcome.Waiting(
                         waiting.progress()
-                                .appendDetail("partitions that were created meanwhile move before any broker is deleted"),
+                                .appendDetail(
+                                        "partitions that were created meanwhile move before any broker is deleted"),
                         waiting.checkAgainAfter())
                 : outcome;
     }
 
-    private static MovePartitions createMoveStep(Collection<Integer> leavingIds, List<Integer> remainingIds, Cluster cluster) {
+    private static MovePartitions createMoveStep(
+            Collection<Integer> leavingIds, List<Integer> remainingIds, Cluster cluster) {
         return new MovePartitions(
                 leavingIds.stream().sorted().toList(),
                 remainingIds,

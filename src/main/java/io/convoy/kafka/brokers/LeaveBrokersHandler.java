@@ -1,9 +1,9 @@
 package io.convoy.kafka.brokers;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
@@ -36,7 +36,8 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
     @Override
     public Outcome advance(LeaveBrokers step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
-        return findObstacle(step.brokers(), liveCluster.countReplicasByBroker(), liveCluster.readLiveBrokers()).orElseGet(() -> unregisterBrokers(step, liveCluster));
+        return findObstacle(step.brokers(), liveCluster.countReplicasByBroker(), liveCluster.readLiveBrokers())
+                .orElseGet(() -> unregisterBrokers(step, liveCluster));
     }
 
     private static Outcome unregisterBrokers(LeaveBrokers step, LiveCluster liveCluster) {
@@ -49,19 +50,23 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
      * Returns the outcome to report if a broker still has replicas or is still running; empty if all may be
      * unregistered.
      */
-    static Optional<Outcome> findObstacle(List<PlannedBroker> leaving, Map<BrokerId, Long> replicas, LiveBrokers liveBrokers) {
+    static Optional<Outcome> findObstacle(
+            List<PlannedBroker> leaving, Map<BrokerId, Long> replicas, LiveBrokers liveBrokers) {
         return leaving.stream()
                 .flatMap(broker -> findObstacle(broker, replicas, liveBrokers).stream())
                 .findFirst();
     }
 
-    private static Optional<Outcome> findObstacle(PlannedBroker broker, Map<BrokerId, Long> replicas, LiveBrokers liveBrokers) {
+    private static Optional<Outcome> findObstacle(
+            PlannedBroker broker, Map<BrokerId, Long> replicas, LiveBrokers liveBrokers) {
         String name = "Broker " + broker.id() + " (" + broker.node() + ")";
         long replicaCount = replicas.getOrDefault(new BrokerId(broker.id()), 0L);
         if (replicaCount > 0) {
-            return Optional.of(
-                    Outcome.giveUp(name + " still has " + Plurals.format(replicaCount, "replica") + ": move them away first"));
+            return Optional.of(Outcome.giveUp(
+                    name + " still has " + Plurals.format(replicaCount, "replica") + ": move them away first"));
         }
-        return liveBrokers.findBroker(broker.id()).map(liveBroker -> Outcome.waiting(name + " is still up", POLL_DELAY));
+        return liveBrokers
+                .findBroker(broker.id())
+                .map(liveBroker -> Outcome.waiting(name + " is still up", POLL_DELAY));
     }
 }

@@ -41,7 +41,8 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
     @Override
     public Outcome advance(MoveControllers step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
-        return liveCluster.readQuorum()
+        return liveCluster
+                .readQuorum()
                 .map(quorum -> reconcileVoters(step, liveCluster, quorum))
                 .orElseGet(() ->
                         Outcome.giveUp("The cluster keeps its metadata in ZooKeeper and has no controller quorum"));
@@ -54,11 +55,14 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
         if (missingVoter.isPresent()) {
             return addVoter(missingVoter.get(), step, liveCluster, quorum);
         }
-        Optional<QuorumReplica> surplusVoter = quorum.findNextVoterToRemove(id -> !step.voters().contains(id));
-        if (surplusVoter.isPresent() && !quorum.canRemoveVoter(surplusVoter.get().id())) {
+        Optional<QuorumReplica> surplusVoter =
+                quorum.findNextVoterToRemove(id -> !step.voters().contains(id));
+        if (surplusVoter.isPresent()
+                && !quorum.canRemoveVoter(surplusVoter.get().id())) {
             return Outcome.waiting(
-                    "Controller " + surplusVoter.get().id() + " keeps its vote, because without it too few voters are up: "
-                            + quorum.lagging() + " of " + quorum.voterIds() + " lag or are down",
+                    "Controller " + surplusVoter.get().id()
+                            + " keeps its vote, because without it too few voters are up: " + quorum.lagging() + " of "
+                            + quorum.voterIds() + " lag or are down",
                     SLOW_POLL_DELAY);
         }
         if (surplusVoter.isPresent()) {
@@ -75,8 +79,8 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
 
     private static Outcome addVoter(int id, MoveControllers step, LiveCluster liveCluster, Quorum quorum) {
         Optional<QuorumReplica> observer = quorum.findObserver(id);
-        Optional<String> host =
-                findDedicatedControllerHost(id, step).or(() -> liveCluster.readLiveBrokers().findBroker(id).map(LiveBroker::host));
+        Optional<String> host = findDedicatedControllerHost(id, step)
+                .or(() -> liveCluster.readLiveBrokers().findBroker(id).map(LiveBroker::host));
         if (observer.isEmpty() || host.isEmpty()) {
             return Outcome.waiting("Controller " + id + " has not caught up with the metadata yet", POLL_DELAY);
         }

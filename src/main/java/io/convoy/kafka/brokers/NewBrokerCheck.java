@@ -45,7 +45,11 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
     }
 
     /** Compares the new brokers with the old broker that has the lowest id, as the plan did. */
-    Outcome compareSettings(Cluster cluster, String clusterId, Map<BrokerId, BrokerConfiguration> oldBrokerConfigs, Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
+    Outcome compareSettings(
+            Cluster cluster,
+            String clusterId,
+            Map<BrokerId, BrokerConfiguration> oldBrokerConfigs,
+            Map<BrokerId, BrokerConfiguration> newBrokerConfigs) {
         BrokerConfiguration source = BrokerConfiguration.ofFirstBroker(oldBrokerConfigs);
         if (oldBrokerConfigs.isEmpty()) {
             return new Outcome.Blocked(
@@ -56,7 +60,8 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
         BrokerComparison comparison = new BrokerComparison(source, plannedSettings);
         SettingsComparison result = comparison.result();
         for (PlannedBroker broker : brokers) {
-            comparison.compareBroker(broker, newBrokerConfigs.getOrDefault(new BrokerId(broker.id()), BrokerConfiguration.UNKNOWN));
+            comparison.compareBroker(
+                    broker, newBrokerConfigs.getOrDefault(new BrokerId(broker.id()), BrokerConfiguration.UNKNOWN));
             if (source.runtime().effective().isEmpty()) {
                 result.recordNotChecked(
                         broker.node(), "settings that the plan does not name, because the source reports none");

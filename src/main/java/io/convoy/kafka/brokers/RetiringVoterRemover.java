@@ -32,10 +32,15 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
      * Advances the removal of the next voter among these nodes. Returns the outcome to report, or empty if none of them
      * is a voter.
      */
-    Optional<Outcome> removeNextVoter(Collection<Integer> retiringIds, LiveCluster liveCluster, RetireNodes step, StepContext context) {
+    Optional<Outcome> removeNextVoter(
+            Collection<Integer> retiringIds, LiveCluster liveCluster, RetireNodes step, StepContext context) {
         return liveCluster.readQuorum().flatMap(quorum -> quorum.findNextVoterToRemove(retiringIds::contains)
-                .map(voter ->
-                        stopAndRemoveVoter(voter, quorum, liveCluster, findNodeOrder(voter, step, context), provisioners.provisionerFor(context.cluster()))));
+                .map(voter -> stopAndRemoveVoter(
+                        voter,
+                        quorum,
+                        liveCluster,
+                        findNodeOrder(voter, step, context),
+                        provisioners.provisionerFor(context.cluster()))));
     }
 
     private static Optional<NodeOrder> findNodeOrder(QuorumReplica voter, RetireNodes step, StepContext context) {
@@ -46,7 +51,11 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
     }
 
     private static Outcome stopAndRemoveVoter(
-            QuorumReplica voter, Quorum quorum, LiveCluster liveCluster, Optional<NodeOrder> order, Provisioner provisioner) {
+            QuorumReplica voter,
+            Quorum quorum,
+            LiveCluster liveCluster,
+            Optional<NodeOrder> order,
+            Provisioner provisioner) {
         if (!quorum.canRemoveVoter(voter.id())) {
             return Outcome.waiting(
                     "Controller " + voter.id() + " has a vote, and without it too few of the voters "
@@ -68,15 +77,19 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
         String summary = "Controller " + id + " stops, before it loses its vote";
         if (state instanceof ProvisionState.ActionRequired action) {
             return Optional.of(Outcome.NeedsOperator.of(
-                    "Controller " + id + " must stop before it loses its vote", List.of(action.instruction()), BLOCKED_POLL_DELAY));
+                    "Controller " + id + " must stop before it loses its vote",
+                    List.of(action.instruction()),
+                    BLOCKED_POLL_DELAY));
         }
         if (state instanceof ProvisionState.Failed failed) {
             return Optional.of(Outcome.retry("Controller " + id + " was not stopped: " + failed.reason()));
         }
         if (state instanceof ProvisionState.Underway underway) {
-            return Optional.of(
-                    Outcome.waiting(summary + (underway.detail().isEmpty() ? "" : ": " + underway.detail()), POLL_DELAY));
+            return Optional.of(Outcome.waiting(
+                    summary + (underway.detail().isEmpty() ? "" : ": " + underway.detail()), POLL_DELAY));
         }
-        return state instanceof ProvisionState.Present ? Optional.of(Outcome.waiting(summary, POLL_DELAY)) : Optional.empty();
+        return state instanceof ProvisionState.Present
+                ? Optional.of(Outcome.waiting(summary, POLL_DELAY))
+                : Optional.empty();
     }
 }

@@ -33,7 +33,8 @@ class UpgradeQuorumHandler implements StatelessHandler<UpgradeQuorum> {
     @Override
     public Outcome advance(UpgradeQuorum step, StepContext context) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
-        return liveCluster.readQuorum()
+        return liveCluster
+                .readQuorum()
                 .map(quorum -> upgradeIfStatic(liveCluster, quorum))
                 .orElseGet(() ->
                         Outcome.giveUp("The cluster keeps its metadata in ZooKeeper and has no quorum of its own"));

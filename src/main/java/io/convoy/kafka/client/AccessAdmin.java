@@ -81,7 +81,8 @@ public final class AccessAdmin {
                                 .map(quota -> new ClientQuotaAlteration(
                                         quota.getKey(),
                                         quota.getValue().entrySet().stream()
-                                                .map(entry -> new ClientQuotaAlteration.Op(entry.getKey(), entry.getValue()))
+                                                .map(entry ->
+                                                        new ClientQuotaAlteration.Op(entry.getKey(), entry.getValue()))
                                                 .toList()))
                                 .toList())
                         .all(),

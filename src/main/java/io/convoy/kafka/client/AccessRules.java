@@ -27,7 +27,8 @@ public record AccessRules(
         Set<String> users,
         List<String> unsupported) {
 
-    private static final Set<AclOperation> READ_OPERATIONS = Set.of(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.ALL);
+    private static final Set<AclOperation> READ_OPERATIONS =
+            Set.of(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.ALL);
 
     public AccessRules {
         acls = acls.map(Set::copyOf);

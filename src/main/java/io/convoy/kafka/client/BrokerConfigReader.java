@@ -41,7 +41,8 @@ final class BrokerConfigReader {
         awaiter.await(
                         admin.describeConfigs(resources, options).all(),
                         "describing the configuration of brokers " + brokers)
-                .forEach((broker, config) -> configurations.put(new BrokerId(Integer.parseInt(broker.name())), toBrokerConfiguration(config)));
+                .forEach((broker, config) -> configurations.put(
+                        new BrokerId(Integer.parseInt(broker.name())), toBrokerConfiguration(config)));
         return configurations;
     }
 
@@ -69,7 +70,10 @@ final class BrokerConfigReader {
                     .ifPresent(value -> clusterWide.put(entry.name(), value));
         }
         return new BrokerConfiguration(
-                settings, secrets, List.of(), new BrokerConfiguration.RuntimeSettings(effective, clusterWide, findRelease(config)));
+                settings,
+                secrets,
+                List.of(),
+                new BrokerConfiguration.RuntimeSettings(effective, clusterWide, findRelease(config)));
     }
 
     /**

@@ -37,7 +37,8 @@ public final class BrokerCordon {
         List<BrokerId> cordoned = new ArrayList<>();
         readCordonSettings(brokers).forEach((broker, entry) -> {
             boolean isCordoned = EVERY_DIRECTORY.equals(entry.value());
-            if (isCordoned || tryAlterSetting(broker, new AlterConfigOp(new ConfigEntry(KEY, EVERY_DIRECTORY), OpType.SET))) {
+            if (isCordoned
+                    || tryAlterSetting(broker, new AlterConfigOp(new ConfigEntry(KEY, EVERY_DIRECTORY), OpType.SET))) {
                 cordoned.add(broker);
             }
         });
@@ -58,7 +59,8 @@ public final class BrokerCordon {
      * store the setting and apply it after a later upgrade.
      */
     private Map<BrokerId, ConfigEntry> readCordonSettings(Collection<BrokerId> brokers) {
-        List<ConfigResource> resources = brokers.stream().map(BrokerCordon::toBrokerResource).toList();
+        List<ConfigResource> resources =
+                brokers.stream().map(BrokerCordon::toBrokerResource).toList();
         return awaiter.await(admin.describeConfigs(resources).all(), "describing brokers").entrySet().stream()
                 .filter(config -> findCordonEntry(config.getValue()).isPresent())
                 .collect(Collectors.toMap(

@@ -49,12 +49,15 @@ public final class ClientSettings {
             settings.put(SaslConfigs.SASL_MECHANISM, mechanism.toString());
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, buildJaasConfig(connection, mechanism));
         });
-        KeyStoreChecker storeChecker = new KeyStoreChecker(connection, (key, reference) -> readSecret(connection, key, reference));
+        KeyStoreChecker storeChecker =
+                new KeyStoreChecker(connection, (key, reference) -> readSecret(connection, key, reference));
         security.trustStore().ifPresent(store -> {
             KeyStoreChecker.CheckedStore trustStore = storeChecker.checkStore("trustStore", store);
             settings.put(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, store.path());
             settings.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, trustStore.type());
-            trustStore.password().ifPresent(password -> settings.put(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, password));
+            trustStore
+                    .password()
+                    .ifPresent(password -> settings.put(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, password));
         });
         security.keyStore().ifPresent(store -> {
             KeyStoreChecker.CheckedStore keyStore = storeChecker.checkStore("keyStore", store);
@@ -91,15 +94,15 @@ public final class ClientSettings {
         String login = readSecret(connection, "credentials", reference);
         int colon = login.indexOf(':');
         if (colon < 1) {
-            throw new KafkaAccessException(
-                    connection.describeSetting("credentials", Optional.of(reference)) + " is not of the form user:password");
+            throw new KafkaAccessException(connection.describeSetting("credentials", Optional.of(reference))
+                    + " is not of the form user:password");
         }
         return formatJaasConfig(mechanism, escape(login.substring(0, colon)), escape(login.substring(colon + 1)));
     }
 
     private static KafkaAccessException missingCredentials(KafkaConnection connection) {
-        return new KafkaAccessException(
-                connection.section() + ".securityProtocol needs a login, but " + connection.section() + ".credentials is not set");
+        return new KafkaAccessException(connection.section() + ".securityProtocol needs a login, but "
+                + connection.section() + ".credentials is not set");
     }
 
     /** Formats a login as the value of Kafka's {@code sasl.jaas.config}. */
@@ -116,7 +119,8 @@ public final class ClientSettings {
         try {
             return reference.read(environment);
         } catch (IllegalStateException e) {
-            throw new KafkaAccessException(connection.describeSetting(key, Optional.of(reference)) + " cannot be used: " + e.getMessage());
+            throw new KafkaAccessException(
+                    connection.describeSetting(key, Optional.of(reference)) + " cannot be used: " + e.getMessage());
         }
     }
 }

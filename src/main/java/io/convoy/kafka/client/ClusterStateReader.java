@@ -77,7 +77,11 @@ public final class ClusterStateReader {
                 .map(broker -> withFreeSpace(
                         broker, directories.getOrDefault(broker.id().value(), Map.of())))
                 .toList();
-        return new KafkaView(liveBrokers.clusterId(), brokers, readPartitions(computePartitionSizes(directories)), toDisks(directories));
+        return new KafkaView(
+                liveBrokers.clusterId(),
+                brokers,
+                readPartitions(computePartitionSizes(directories)),
+                toDisks(directories));
     }
 
     private static LiveBroker withFreeSpace(LiveBroker broker, Map<String, LogDirDescription> disks) {
@@ -143,7 +147,9 @@ public final class ClusterStateReader {
                 .filter(partition -> topicsToRead.contains(partition.id().topic()))
                 .collect(Collectors.toMap(PartitionState::id, partition -> partition));
         Map<String, Integer> minInSync = new HashMap<>();
-        previousStates.values().forEach(partition -> minInSync.put(partition.id().topic(), partition.minInSync()));
+        previousStates
+                .values()
+                .forEach(partition -> minInSync.put(partition.id().topic(), partition.minInSync()));
         List<PartitionState> refreshed = toPartitionStates(
                 describeTopics(topicsToRead),
                 reassignments,
@@ -204,9 +210,12 @@ public final class ClusterStateReader {
                 Optional.ofNullable(info.leader())
                         .filter(node -> !node.isEmpty())
                         .map(ClusterStateReader::toBrokerId),
-                new HashSet<>(info.isr().stream().map(ClusterStateReader::toBrokerId).toList()),
+                new HashSet<>(
+                        info.isr().stream().map(ClusterStateReader::toBrokerId).toList()),
                 reassignment.map(active -> toBrokerIds(active.addingReplicas())).orElse(Set.of()),
-                reassignment.map(active -> toBrokerIds(active.removingReplicas())).orElse(Set.of()));
+                reassignment
+                        .map(active -> toBrokerIds(active.removingReplicas()))
+                        .orElse(Set.of()));
     }
 
     private static BrokerId toBrokerId(Node node) {
@@ -223,8 +232,8 @@ public final class ClusterStateReader {
 
     private static List<Disk> toDisks(Map<Integer, Map<String, LogDirDescription>> directories) {
         List<Disk> disks = new ArrayList<>();
-        directories.forEach((broker, brokerDirectories) ->
-                brokerDirectories.forEach((path, directory) -> disks.add(toDisk(new BrokerId(broker), path, directory))));
+        directories.forEach((broker, brokerDirectories) -> brokerDirectories.forEach(
+                (path, directory) -> disks.add(toDisk(new BrokerId(broker), path, directory))));
         return disks;
     }
 
@@ -247,7 +256,8 @@ public final class ClusterStateReader {
     /**
      * Returns the size of each partition's largest replica, because a replica that is still being copied is smaller.
      */
-    private static Map<TopicPartition, Long> computePartitionSizes(Map<Integer, Map<String, LogDirDescription>> directories) {
+    private static Map<TopicPartition, Long> computePartitionSizes(
+            Map<Integer, Map<String, LogDirDescription>> directories) {
         Map<TopicPartition, Long> sizes = new HashMap<>();
         directories.values().stream()
                 .flatMap(brokerDirectories -> brokerDirectories.values().stream())

@@ -26,7 +26,8 @@ public final class GroupReader {
 
     private GroupReader() {}
 
-    public static Map<String, ConsumerGroupDescription> describeConsumerGroups(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+    public static Map<String, ConsumerGroupDescription> describeConsumerGroups(
+            Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
         var listing = admin.listGroups(ListGroupsOptions.forConsumerGroups()).all();
         List<String> names = awaiter.await(listing, "listing groups").stream()
                 .map(GroupListing::groupId)

@@ -19,8 +19,11 @@ import java.util.stream.Stream;
  * @param section the inventory section that the settings come from: {@code access} or {@code target.access}
  * @param bootstrap the bootstrap servers, as {@code host:port,…}
  */
-public record KafkaConnection(@JsonProperty("place") 
-        String section, String bootstrap, Optional<SecretReference> credentials, KafkaSecurity security) {
+public record KafkaConnection(
+        @JsonProperty("place") String section,
+        String bootstrap,
+        Optional<SecretReference> credentials,
+        KafkaSecurity security) {
 
     private static final String ACCESS = "access";
     private static final String TARGET_ACCESS = "target.access";
@@ -31,7 +34,8 @@ public record KafkaConnection(@JsonProperty("place")
      */
     public static KafkaConnection forCluster(Cluster cluster) {
         // A cluster that has been migrated no longer has a target.
-        Stream<String> targetAddresses = cluster.target().isPresent() ? listTargetAddresses(MigrationNodes.of(cluster)) : Stream.empty();
+        Stream<String> targetAddresses =
+                cluster.target().isPresent() ? listTargetAddresses(MigrationNodes.of(cluster)) : Stream.empty();
         Stream<String> addresses = Stream.concat(listContactPoints(cluster.access()), targetAddresses);
         return of(ACCESS, addresses, cluster.access())
                 .requireBootstrap("cluster " + cluster.name() + ": name access.contactPoints in the inventory");
@@ -64,8 +68,12 @@ public record KafkaConnection(@JsonProperty("place")
         }
         Optional<Access> targetAccess = nodes.cluster().target().flatMap(target -> target.access());
         Stream<String> addresses =
-                targetAccess.map(Access::contactPoints).orElse(List.of()).isEmpty() ? listTargetAddresses(nodes) : listContactPoints(targetAccess);
-        return targetAccess.isPresent() ? of(TARGET_ACCESS, addresses, targetAccess) : of(ACCESS, addresses, sourceAccess);
+                targetAccess.map(Access::contactPoints).orElse(List.of()).isEmpty()
+                        ? listTargetAddresses(nodes)
+                        : listContactPoints(targetAccess);
+        return targetAccess.isPresent()
+                ? of(TARGET_ACCESS, addresses, targetAccess)
+                : of(ACCESS, addresses, sourceAccess);
     }
 
     private static KafkaConnection of(String section, Stream<String> addresses, Optional<Access> access) {
@@ -95,7 +103,9 @@ public record KafkaConnection(@JsonProperty("place")
 
     /** Names a key of the inventory section and its secret reference, for use in a message. */
     String describeSetting(String key, Optional<SecretReference> reference) {
-        return reference.map(secret -> section + "." + key + " (" + secret + ")").orElse("no " + section + "." + key);
+        return reference
+                .map(secret -> section + "." + key + " (" + secret + ")")
+                .orElse("no " + section + "." + key);
     }
 
     /** Describes the bootstrap servers and the security protocol, for use in a message. */

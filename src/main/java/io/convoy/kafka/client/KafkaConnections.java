@@ -63,7 +63,8 @@ public final class KafkaConnections {
 
     /** Returns the client for an inventory cluster, connected through any of its old or new addresses. */
     public LiveCluster getCluster(Cluster cluster) {
-        return getOrOpen(cluster.name().value(), KafkaConnection.forCluster(cluster)).cluster();
+        return getOrOpen(cluster.name().value(), KafkaConnection.forCluster(cluster))
+                .cluster();
     }
 
     /**
@@ -78,11 +79,13 @@ public final class KafkaConnections {
      * datacenter.
      */
     public TopicAndGroupAdmin getTopicAdminForSide(Cluster cluster, String datacenter) {
-        return toTopicAdmin(getOrOpen(cluster.name() + " " + datacenter, KafkaConnection.forDatacenter(cluster, datacenter)));
+        return toTopicAdmin(
+                getOrOpen(cluster.name() + " " + datacenter, KafkaConnection.forDatacenter(cluster, datacenter)));
     }
 
     private TopicAndGroupAdmin toTopicAdmin(CachedClient client) {
-        return new TopicAndGroupAdmin(client.admin(), client.cluster()::await, () -> createConsumer(client.connection()));
+        return new TopicAndGroupAdmin(
+                client.admin(), client.cluster()::await, () -> createConsumer(client.connection()));
     }
 
     /** Connects to a cluster that is not in the inventory, runs the action, and closes the connection. */
@@ -114,7 +117,9 @@ public final class KafkaConnections {
         properties.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         properties.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, MAX_FETCH_BYTES);
-        return createClient(connection, () -> new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return createClient(
+                connection,
+                () -> new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
     /** Creates a producer that uses {@code acks=all} and gives up on a record after 30 seconds. */
@@ -126,7 +131,9 @@ public final class KafkaConnections {
         properties.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (int) CLOSE_TIMEOUT.toMillis());
         properties.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) API_TIMEOUT.toMillis());
         properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * (int) API_TIMEOUT.toMillis());
-        return createClient(connection, () -> new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()));
+        return createClient(
+                connection,
+                () -> new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
     private CachedClient openClient(String cacheKey, KafkaConnection connection) {
@@ -134,7 +141,10 @@ public final class KafkaConnections {
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) REQUEST_TIMEOUT.toMillis());
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) API_TIMEOUT.toMillis());
         Admin admin = createClient(connection, () -> Admin.create(properties));
-        return new CachedClient(connection, new LiveCluster(admin, API_TIMEOUT, new KafkaErrorTranslator(connection, () -> evict(cacheKey, admin))), admin);
+        return new CachedClient(
+                connection,
+                new LiveCluster(admin, API_TIMEOUT, new KafkaErrorTranslator(connection, () -> evict(cacheKey, admin))),
+                admin);
     }
 
     private static <T> T createClient(KafkaConnection connection, Supplier<T> factory) {
@@ -142,8 +152,8 @@ public final class KafkaConnections {
             return factory.get();
         } catch (KafkaException e) {
             // The cause is dropped, because its message might quote a secret from the client's configuration.
-            throw new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '" + connection.section()
-                    + "' for " + connection.describeEndpoint());
+            throw new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '"
+                    + connection.section() + "' for " + connection.describeEndpoint());
         }
     }
 

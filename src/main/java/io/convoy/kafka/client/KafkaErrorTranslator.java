@@ -43,18 +43,27 @@ final class KafkaErrorTranslator {
     private String describeAuthenticationFailure(Throwable cause) {
         return cause instanceof SslAuthenticationException
                 ? "TLS with " + connection.bootstrap() + " failed: " + rootCauseMessage(cause) + ". Convoy used "
-                        + connection.describeSetting("trustStore", connection.security().trustStore().map(store -> store.file())) + " and "
-                        + connection.describeSetting("keyStore", connection.security().keyStore().map(store -> store.file()))
+                        + connection.describeSetting(
+                                "trustStore", connection.security().trustStore().map(store -> store.file()))
+                        + " and "
+                        + connection.describeSetting(
+                                "keyStore", connection.security().keyStore().map(store -> store.file()))
                         + "; correct them, or the names in the brokers' certificates"
-                : "Kafka refused the login of " + connection.describeSetting("credentials", connection.credentials()) + " by "
+                : "Kafka refused the login of " + connection.describeSetting("credentials", connection.credentials())
+                        + " by "
                         + connection.describeEndpoint()
-                        + connection.security().mechanism().map(mechanism -> " with " + mechanism).orElse("") + ": "
+                        + connection
+                                .security()
+                                .mechanism()
+                                .map(mechanism -> " with " + mechanism)
+                                .orElse("") + ": "
                         + cause.getMessage();
     }
 
     private String describeAuthorizationFailure(String action, Throwable cause) {
-        return "Kafka does not allow " + action + " to the user of " + connection.describeSetting("credentials", connection.credentials()) + ": "
-                + cause.getMessage() + " Add an ACL that allows it";
+        return "Kafka does not allow " + action + " to the user of "
+                + connection.describeSetting("credentials", connection.credentials()) + ": " + cause.getMessage()
+                + " Add an ACL that allows it";
     }
 
     private static String rootCauseMessage(Throwable thrown) {

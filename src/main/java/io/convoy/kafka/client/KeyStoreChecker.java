@@ -50,7 +50,8 @@ public final class KeyStoreChecker {
     }
 
     CheckedStore checkStore(String settingName, Store store) {
-        Optional<String> password = store.password().map(reference -> secrets.apply(settingName + "Password", reference));
+        Optional<String> password =
+                store.password().map(reference -> secrets.apply(settingName + "Password", reference));
         if (!store.file().isAllowed() || !Files.isReadable(Path.of(store.path()))) {
             throw unusableStore(
                     settingName,
@@ -81,6 +82,7 @@ public final class KeyStoreChecker {
 
     private KafkaAccessException unusableStore(String settingName, Store store, String reason) {
         return new KafkaAccessException(connection.describeSetting(settingName, Optional.of(store.file())) + ", with "
-                + connection.describeSetting(settingName + "Password", store.password()) + ", cannot be used: " + reason);
+                + connection.describeSetting(settingName + "Password", store.password()) + ", cannot be used: "
+                + reason);
     }
 }

@@ -96,9 +96,11 @@ public final class LiveCluster {
 
     /** Starts a reassignment to the given replicas. The controller carries it out asynchronously. */
     public void reassignPartitions(Assignment assignment) {
-        Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments = assignment.replicas().entrySet().stream()
-                .collect(Collectors.toMap(
-                        entry -> toTopicPartition(entry.getKey()), entry -> Optional.of(toReassignment(entry.getValue()))));
+        Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments =
+                assignment.replicas().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                entry -> toTopicPartition(entry.getKey()),
+                                entry -> Optional.of(toReassignment(entry.getValue()))));
         await(admin.alterPartitionReassignments(reassignments).all(), "reassigning " + reassignments.keySet());
     }
 
@@ -107,8 +109,8 @@ public final class LiveCluster {
      * ended is ignored.
      */
     public void cancelReassignments(Collection<PartitionId> partitions) {
-        Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations =
-                partitions.stream().collect(Collectors.toMap(LiveCluster::toTopicPartition, partition -> Optional.empty()));
+        Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations = partitions.stream()
+                .collect(Collectors.toMap(LiveCluster::toTopicPartition, partition -> Optional.empty()));
         admin.alterPartitionReassignments(cancellations).values().forEach((partition, future) -> {
             try {
                 await(future, "cancelling the reassignment of " + partition);
@@ -124,8 +126,8 @@ public final class LiveCluster {
     public void electPreferredLeaders(Collection<PartitionId> partitions) {
         Set<TopicPartition> topicPartitions =
                 partitions.stream().map(LiveCluster::toTopicPartition).collect(Collectors.toSet());
-        Map<TopicPartition, Optional<Throwable>> results =
-                await(admin.electLeaders(ElectionType.PREFERRED, topicPartitions).partitions(), "electing leaders");
+        Map<TopicPartition, Optional<Throwable>> results = await(
+                admin.electLeaders(ElectionType.PREFERRED, topicPartitions).partitions(), "electing leaders");
         results.forEach(
                 (partition, failure) -> failure.filter(thrown -> !(thrown instanceof ElectionNotNeededException))
                         .ifPresent(thrown -> {
@@ -147,7 +149,10 @@ public final class LiveCluster {
     }
 
     public void addVoter(Quorum.QuorumReplica observer, Set<RaftVoterEndpoint> endpoints) {
-        await(admin.addRaftVoter(observer.id(), observer.directoryId(), endpoints).all(), "adding voter " + observer.id());
+        await(
+                admin.addRaftVoter(observer.id(), observer.directoryId(), endpoints)
+                        .all(),
+                "adding voter " + observer.id());
     }
 
     public void removeVoter(Quorum.QuorumReplica voter) {

@@ -43,8 +43,8 @@ public record MirrorFailure(String task, String worker, String reason, Instant f
          * {@code {"state":"FAILED","trace":…}}.
          */
         void add(ConsumerRecord<byte[], byte @Nullable []> statusRecord) {
-            String taskName =
-                    new String(statusRecord.key(), StandardCharsets.UTF_8).replaceFirst("^status-(task|connector)-", "");
+            String taskName = new String(statusRecord.key(), StandardCharsets.UTF_8)
+                    .replaceFirst("^status-(task|connector)-", "");
             byte[] value = statusRecord.value();
             JsonNode status = value == null ? JSON.missingNode() : parseJson(value);
             if (status.path("state").asText().equals("FAILED")) {

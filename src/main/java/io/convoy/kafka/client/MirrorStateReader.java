@@ -38,7 +38,8 @@ public final class MirrorStateReader {
     }
 
     /** Reads a topic from its beginning to its current end. A topic that does not exist yet yields no records. */
-    private void readWholeTopic(String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
+    private void readWholeTopic(
+            String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
         try (Consumer<byte[], byte[]> consumer = consumerFactory.createConsumer()) {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
                     .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
@@ -50,7 +51,8 @@ public final class MirrorStateReader {
             int idlePolls = 0;
             while (idlePolls < MAX_IDLE_POLLS && hasUnreadRecords(endOffsets, consumer)) {
                 consumer.poll(POLL_TIMEOUT).forEach(recordHandler);
-                long position = partitions.stream().mapToLong(consumer::position).sum();
+                long position =
+                        partitions.stream().mapToLong(consumer::position).sum();
                 idlePolls = position > previousPosition ? 0 : idlePolls + 1;
                 previousPosition = position;
             }

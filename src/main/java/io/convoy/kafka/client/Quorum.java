@@ -35,7 +35,8 @@ public record Quorum(
     }
 
     /** Creates a quorum with no lagging voters and unknown hosts. */
-    public Quorum(int leader, List<QuorumReplica> voters, List<QuorumReplica> observers, Set<RaftVoterEndpoint> endpoints) {
+    public Quorum(
+            int leader, List<QuorumReplica> voters, List<QuorumReplica> observers, Set<RaftVoterEndpoint> endpoints) {
         this(leader, voters, observers, endpoints, Map.of(), Set.of());
     }
 

@@ -26,14 +26,16 @@ public final class RoundTripProbe {
      */
     public static Optional<Duration> estimateBetweenSides(MigrationNodes nodes) {
         return measureToFirstNode(nodes.sourceNodes(), nodes.clientPort())
-                .flatMap(toSource -> measureToFirstNode(nodes.targetNodes(), nodes.clientPort()).map(toSource::plus));
+                .flatMap(toSource -> measureToFirstNode(nodes.targetNodes(), nodes.clientPort())
+                        .map(toSource::plus));
     }
 
     private static Optional<Duration> measureToFirstNode(List<PlannedNode> nodes, int port) {
         return nodes.stream()
                 .flatMap(node -> node.address().stream())
                 .limit(1)
-                .flatMap(address -> Stream.generate(() -> measureConnect(address, port)).limit(ATTEMPTS))
+                .flatMap(address ->
+                        Stream.generate(() -> measureConnect(address, port)).limit(ATTEMPTS))
                 .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder());
     }

@@ -2,6 +2,7 @@ package io.convoy.kafka.client;
 
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.kafka.model.KafkaView;
@@ -9,7 +10,6 @@ import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.TopicDefinition;
 import java.time.Duration;
 import java.util.Collection;
@@ -194,7 +194,8 @@ public final class TopicAndGroupAdmin implements LogReader {
         return awaiter.await(admin.listConsumerGroupOffsets(request).all(), "asking for groups' offsets");
     }
 
-    private static GroupState toGroupState(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> committed) {
+    private static GroupState toGroupState(
+            ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> committed) {
         Map<PartitionId, Long> offsets = new HashMap<>();
         committed.forEach((partition, offset) -> {
             if (offset != null) {

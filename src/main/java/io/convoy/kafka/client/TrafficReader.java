@@ -39,8 +39,8 @@ final class TrafficReader {
                 .toList();
         Map<TopicPartition, Long> startOffsets = listOffsets(partitionsWithLeader, OffsetSpec.earliest());
         Map<TopicPartition, Long> endOffsets = listOffsets(partitionsWithLeader, OffsetSpec.latest());
-        Map<TopicPartition, Long> windowStartOffsets =
-                listOffsets(partitionsWithLeader, OffsetSpec.forTimestamp(now.minus(WINDOW).toEpochMilli()));
+        Map<TopicPartition, Long> windowStartOffsets = listOffsets(
+                partitionsWithLeader, OffsetSpec.forTimestamp(now.minus(WINDOW).toEpochMilli()));
         Map<PartitionId, Long> rates = new HashMap<>();
         for (PartitionState partition : partitionsWithLeader) {
             TopicPartition key = toTopicPartition(partition);
@@ -76,11 +76,13 @@ final class TrafficReader {
      * enough or the topic has been deleted.
      */
     private Map<TopicPartition, Long> listOffsets(List<PartitionState> partitions, OffsetSpec spec) {
-        ListOffsetsResult result = admin.listOffsets(
-                partitions.stream().map(TrafficReader::toTopicPartition).collect(Collectors.toMap(key -> key, ignored -> spec)));
+        ListOffsetsResult result = admin.listOffsets(partitions.stream()
+                .map(TrafficReader::toTopicPartition)
+                .collect(Collectors.toMap(key -> key, ignored -> spec)));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (PartitionState partition : partitions) {
-            findOffset(result, toTopicPartition(partition)).ifPresent(offset -> offsets.put(toTopicPartition(partition), offset));
+            findOffset(result, toTopicPartition(partition))
+                    .ifPresent(offset -> offsets.put(toTopicPartition(partition), offset));
         }
         return offsets;
     }

@@ -6,9 +6,9 @@ import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.NodeRoute.Tls;
+import io.convoy.jmx.HostSockets;
 import io.convoy.jmx.TlsSockets;
 import io.convoy.jmx.UntrustedJmx;
-import io.convoy.jmx.HostSockets;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
@@ -123,7 +123,8 @@ public final class BrokerMetricsReader {
         Tls tls = jmx.tls().get();
         HostSockets plain = HostSockets.directTo(address, CONNECT_TIMEOUT);
         HostSockets encrypted = new TlsSockets(plain, address, contexts.getContext(tls), tls.checksNames());
-        return UntrustedJmx.connect(address, port -> openRegistrySocket(port, encrypted, plain), encrypted, jmx.port(), login);
+        return UntrustedJmx.connect(
+                address, port -> openRegistrySocket(port, encrypted, plain), encrypted, jmx.port(), login);
     }
 
     /**
@@ -153,7 +154,8 @@ public final class BrokerMetricsReader {
             String client = findTag(bean, "client-id")
                     .or(() -> findTag(bean, "user").map(ClientNames::ofUser))
                     .orElse(ClientNames.ofClientId(""));
-            findNumber(server, bean, REQUEST_TIME_ATTRIBUTE).ifPresent(share -> counters.merge(client, share > 0, Boolean::logicalOr));
+            findNumber(server, bean, REQUEST_TIME_ATTRIBUTE)
+                    .ifPresent(share -> counters.merge(client, share > 0, Boolean::logicalOr));
         }
         return counters;
     }

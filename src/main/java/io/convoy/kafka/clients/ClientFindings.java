@@ -50,14 +50,16 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
     }
 
     List<Finding> listFindings() {
-        List<Finding> clients =
-                Stream.concat(listTransactionalProducerFindings(), listConsumerFindings()).toList();
+        List<Finding> clients = Stream.concat(listTransactionalProducerFindings(), listConsumerFindings())
+                .toList();
         List<Finding> findings = new ArrayList<>(listLibraryFindings());
         clients.stream().limit(MAX_LISTED_CLIENTS).forEach(findings::add);
         findings.add(new Finding(
                 Severity.NOTE,
                 SUBJECT,
-                (clients.size() > MAX_LISTED_CLIENTS ? "Only the first " + MAX_LISTED_CLIENTS + " clients are listed. " : "")
+                (clients.size() > MAX_LISTED_CLIENTS
+                                ? "Only the first " + MAX_LISTED_CLIENTS + " clients are listed. "
+                                : "")
                         + "Kafka does not name producers without transactions, consumers without a group, or clients that"
                         + " are switched off now."
                         + inventory.failures().stream()
@@ -87,7 +89,8 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                         : new Finding(
                                 Severity.WARNING,
                                 "client libraries",
-                                connected + " Producers default to acks=1 in " + ClientInventory.describeLibraries(risky) + ".",
+                                connected + " Producers default to acks=1 in "
+                                        + ClientInventory.describeLibraries(risky) + ".",
                                 USE_ACKS_ALL));
     }
 

@@ -29,7 +29,8 @@ record ClientInventory(
                 members.stream().collect(Collectors.groupingBy(GroupMember::group, TreeMap::new, Collectors.toList()));
         List<String> lines = new ArrayList<>();
         byGroup.forEach((group, groupMembers) -> lines.add("consumer group " + group + ", "
-                + Plurals.format(groupMembers.size(), "member") + ", reads " + String.join(", ", listTopics(List.of(group)))
+                + Plurals.format(groupMembers.size(), "member") + ", reads "
+                + String.join(", ", listTopics(List.of(group)))
                 + ": "
                 + groupMembers.stream()
                         .map(member -> member.name() + " at " + member.host())

@@ -1,7 +1,7 @@
 package io.convoy.kafka.clients;
 
-import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.ClusterStateReader;
+import io.convoy.kafka.client.KafkaConnections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +66,7 @@ public final class ClientMetricsQuota {
 
     @Override
     public String toString() {
-        return QUOTA_KEY + "=" + readCurrentQuota().map(Object::toString).orElse("none") + " for " + KafkaConnections.CLIENT_ID;
+        return QUOTA_KEY + "=" + readCurrentQuota().map(Object::toString).orElse("none") + " for "
+                + KafkaConnections.CLIENT_ID;
     }
 }

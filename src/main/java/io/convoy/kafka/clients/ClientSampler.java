@@ -36,7 +36,8 @@ public interface ClientSampler {
 
             @Override
             public Set<Integer> listLiveBrokers(Cluster cluster) {
-                return Set.copyOf(connections.getCluster(cluster).readLiveBrokers().ids());
+                return Set.copyOf(
+                        connections.getCluster(cluster).readLiveBrokers().ids());
             }
 
             @Override

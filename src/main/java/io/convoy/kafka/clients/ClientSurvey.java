@@ -2,9 +2,9 @@ package io.convoy.kafka.clients;
 
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
-import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.GroupReader;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.Finding;
@@ -46,8 +46,8 @@ public final class ClientSurvey {
      */
     public List<Finding> listFindings(Cluster cluster, boolean movesLeaders) {
         try {
-            TopicAndGroupAdmin source =
-                    connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name());
+            TopicAndGroupAdmin source = connections.getTopicAdminForSide(
+                    cluster, MigrationNodes.of(cluster).source().name());
             List<String> failures = new ArrayList<>();
             Set<ClientSoftware> software = readSoftware(cluster, source, failures);
             ClientFindings findings = new ClientFindings(readInventory(source, software, failures), movesLeaders);
@@ -93,8 +93,8 @@ public final class ClientSurvey {
             failures.add("client libraries, because the inventory names no access.jmx");
             return software;
         }
-        Set<String> liveHosts =
-                Set.copyOf(source.withAdmin(GroupMemberReader::new).readBrokerHosts().values());
+        Set<String> liveHosts = Set.copyOf(
+                source.withAdmin(GroupMemberReader::new).readBrokerHosts().values());
         List<String> addresses = MigrationNodes.of(cluster).sourceNodes().stream()
                 .flatMap(node -> node.address().stream())
                 .filter(liveHosts::contains)

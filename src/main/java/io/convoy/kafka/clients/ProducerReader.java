@@ -163,7 +163,7 @@ public final class ProducerReader {
                 isTransactional ? id + "/" + epoch : Long.toString(id),
                 states.values().stream().mapToLong(ProducerState::lastSequence).sum(),
                 transactionalId.map(ClientNames::ofTransactionalId).orElse(ClientNames.ofProducerId(id)),
-                transactionalId.map(name -> "transactional producer " + name).orElse(PRODUCER_ID_PREFIX + id) + " that writes to "
-                        + MigrationBlocker.abbreviateList(topics));
+                transactionalId.map(name -> "transactional producer " + name).orElse(PRODUCER_ID_PREFIX + id)
+                        + " that writes to " + MigrationBlocker.abbreviateList(topics));
     }
 }

@@ -49,21 +49,23 @@ final class RetiringBrokerUsage {
         Map<String, Map<String, Boolean>> counters = new TreeMap<>();
         List<String> failures = new ArrayList<>();
         // A broker that is down serves no client.
-        brokers.stream().filter(broker -> liveBrokerHosts.containsKey(broker.id())).forEach(broker -> {
-            try {
-                Map<String, Boolean> clients = readCounters(broker, liveBrokerHosts, jmx.get());
-                // Convoy has just sent a request. A broker that does not show it may not show others either.
-                if (!Boolean.TRUE.equals(clients.remove(KafkaConnections.CLIENT_ID))) {
-                    failures.add(broker.node() + " does not count requests per client id");
-                }
-                clients.keySet()
-                        .removeIf(client -> brokerIds.contains(client)
-                                || BROKER_CLIENT.matcher(client).matches());
-                counters.put(broker.node(), clients);
-            } catch (UnreachableKafkaException e) {
-                failures.add(String.valueOf(e.getMessage()));
-            }
-        });
+        brokers.stream()
+                .filter(broker -> liveBrokerHosts.containsKey(broker.id()))
+                .forEach(broker -> {
+                    try {
+                        Map<String, Boolean> clients = readCounters(broker, liveBrokerHosts, jmx.get());
+                        // Convoy has just sent a request. A broker that does not show it may not show others either.
+                        if (!Boolean.TRUE.equals(clients.remove(KafkaConnections.CLIENT_ID))) {
+                            failures.add(broker.node() + " does not count requests per client id");
+                        }
+                        clients.keySet()
+                                .removeIf(client -> brokerIds.contains(client)
+                                        || BROKER_CLIENT.matcher(client).matches());
+                        counters.put(broker.node(), clients);
+                    } catch (UnreachableKafkaException e) {
+                        failures.add(String.valueOf(e.getMessage()));
+                    }
+                });
         return new RequestSample(counters, failures);
     }
 
@@ -73,7 +75,10 @@ final class RetiringBrokerUsage {
                 access.security().map(security -> new Tls(security.trustStore(), security.keyStore(), true));
         return access.jmx()
                 .map(jmx -> new Jmx(
-                        jmx.port(), jmx.credentials(), jmx.tls().map(tls -> tls.withFallbackStores(listenerTls)), jmx.command()));
+                        jmx.port(),
+                        jmx.credentials(),
+                        jmx.tls().map(tls -> tls.withFallbackStores(listenerTls)),
+                        jmx.command()));
     }
 
     private Map<String, Boolean> readCounters(PlannedBroker broker, Map<Integer, String> liveBrokerHosts, Jmx jmx) {

@@ -29,7 +29,8 @@ public final class BrokerComparison {
 
     /** Creates a comparison that expects the source broker's settings, overridden by the planned settings. */
     public BrokerComparison(BrokerConfiguration source, Map<String, String> planned) {
-        Map<String, String> expectedValues = EffectiveSettings.applyOverrides(source.runtime().effective(), planned);
+        Map<String, String> expectedValues =
+                EffectiveSettings.applyOverrides(source.runtime().effective(), planned);
         this.source = source;
         this.planned = Map.copyOf(planned);
         this.expectedConfiguration = new BrokerConfiguration(expectedValues, Set.of());
@@ -44,7 +45,8 @@ public final class BrokerComparison {
     public void compareBroker(PlannedBroker broker, BrokerConfiguration actual) {
         String node = broker.node();
         if (actual.runtime().effective().isEmpty()) {
-            result.compareSetting(node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
+            result.compareSetting(
+                    node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
             return;
         }
         // Kafka treats an empty string as a rack name, and then refuses to create topics while other brokers have no
@@ -61,7 +63,8 @@ public final class BrokerComparison {
         hiddenKeys.addAll(actual.commonSecrets());
         planned.keySet().stream().filter(SettingKeys.AUTHORIZER_KEYS::contains).forEach(hiddenKeys::add);
         hiddenKeys.stream().filter(key -> appliesTo(actual, key)).forEach(key -> compareHidden(node, key, actual));
-        EffectiveSettings actualSettings = new EffectiveSettings(actual.runtime().effective());
+        EffectiveSettings actualSettings =
+                new EffectiveSettings(actual.runtime().effective());
         Set<String> keys = new TreeSet<>(expected.keys());
         keys.addAll(actualSettings.keys());
         keys.removeAll(hiddenKeys);
@@ -120,7 +123,8 @@ public final class BrokerComparison {
                     ? expectedConfiguration.find(SettingKeys.AUTHORIZER).isPresent()
                     : SettingKeys.isCritical(key);
             // The suffix shows that no value is compared, which allows the keys of secrets to be reported too.
-            result.compareSetting(node, key + " (value hidden)", describePresence(isExpected), describePresence(isSet), isCritical);
+            result.compareSetting(
+                    node, key + " (value hidden)", describePresence(isExpected), describePresence(isSet), isCritical);
         }
     }
 
@@ -147,7 +151,12 @@ public final class BrokerComparison {
             if (expectedListeners.containsKey(name) && actualListeners.containsKey(name)) {
                 Optional<String> expectedPort = findAdvertisedPort(expectedConfiguration, name);
                 Optional<String> actualPort = findAdvertisedPort(actual, name);
-                result.compareSetting(node, "advertised port of " + name, expectedPort, actualPort, expectedPort.isPresent() && actualPort.isEmpty());
+                result.compareSetting(
+                        node,
+                        "advertised port of " + name,
+                        expectedPort,
+                        actualPort,
+                        expectedPort.isPresent() && actualPort.isEmpty());
             }
         }
     }

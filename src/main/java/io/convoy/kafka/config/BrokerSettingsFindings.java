@@ -4,8 +4,8 @@ import io.convoy.base.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
-import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import io.convoy.provision.NodeOrder;
@@ -80,8 +80,8 @@ public final class BrokerSettingsFindings {
                     key + " is '" + value + "', which Kafka cannot parse.",
                     "Write a value like the source's, " + sourceValue + ".");
         } else if (key.matches(".*(replication\\.factor|min\\.isr|min\\.insync\\.replicas)")
-                && number.filter(
-                                replicas -> replicas.intValue() > nodes.targetNodes().size())
+                && number.filter(replicas ->
+                                replicas.intValue() > nodes.targetNodes().size())
                         .isPresent()) {
             addBlocker(
                     key + " is " + value + ", but the target has "
@@ -108,7 +108,8 @@ public final class BrokerSettingsFindings {
         for (Listener listener : Listener.parseAll(value)) {
             boolean isPerNode = listener.host().contains(NodeOrder.ADDRESS_PLACEHOLDER)
                     || listener.host().contains(NodeOrder.NAME_PLACEHOLDER);
-            boolean isAllowed = listener.isWildcard() ? isBound : nodes.targetNodes().size() == 1;
+            boolean isAllowed =
+                    listener.isWildcard() ? isBound : nodes.targetNodes().size() == 1;
             if (!isPerNode && !isAllowed) {
                 addBlocker(
                         key + " gives every new broker the same host: " + listener + ".",
@@ -120,12 +121,16 @@ public final class BrokerSettingsFindings {
     private void checkListeners() {
         newBroker.listeners().forEach((name, protocol) -> {
             if (!BrokerTemplate.isProtocol(protocol)) {
-                addBlocker("Listener " + name + " has no security protocol.", "Add it to " + BrokerConfiguration.PROTOCOL_MAP + ".");
+                addBlocker(
+                        "Listener " + name + " has no security protocol.",
+                        "Add it to " + BrokerConfiguration.PROTOCOL_MAP + ".");
             }
         });
-        if (newBroker.advertisedListeners().stream().noneMatch(listener -> listener.name().equals(newBroker.interBrokerListener()))) {
+        if (newBroker.advertisedListeners().stream()
+                .noneMatch(listener -> listener.name().equals(newBroker.interBrokerListener()))) {
             addBlocker(
-                    "The new brokers would not advertise " + newBroker.interBrokerListener() + ", the listener between brokers.",
+                    "The new brokers would not advertise " + newBroker.interBrokerListener()
+                            + ", the listener between brokers.",
                     "Add it to listeners, or name another one in " + BrokerConfiguration.INTER_BROKER_LISTENER + ".");
         }
         for (Listener controller : template.quorumListeners()) {
@@ -142,7 +147,8 @@ public final class BrokerSettingsFindings {
         Set<String> keys = Provisioning.of(nodes.cluster()).zooKeeperSettings().keySet();
         if (!keys.isEmpty() && !template.quorumListeners().isEmpty()) {
             addBlocker(
-                    "The new side uses KRaft and has no ZooKeeper servers for " + MigrationBlocker.abbreviateList(keys) + ".",
+                    "The new side uses KRaft and has no ZooKeeper servers for " + MigrationBlocker.abbreviateList(keys)
+                            + ".",
                     "Remove the keys that start with " + Provisioning.ZOOKEEPER_PREFIX + ".");
         }
     }
@@ -159,7 +165,8 @@ public final class BrokerSettingsFindings {
                 .sorted()
                 .flatMap(key -> sourceSettings
                         .find(key)
-                        .flatMap(before -> newSettings.find(key)
+                        .flatMap(before -> newSettings
+                                .find(key)
                                 .filter(after -> !after.normalized().equals(before.normalized()))
                                 .map(after -> key + " from " + before.displayText() + " to " + after.displayText()))
                         .stream())
@@ -180,8 +187,9 @@ public final class BrokerSettingsFindings {
                 .filter(key -> newBroker.settings().containsKey(key)
                         && !template.targetSettings().containsKey(key))
                 .toList();
-        List<String> authorizerKeys =
-                hiddenKeys.stream().filter(SettingKeys.AUTHORIZER_KEYS::contains).toList();
+        List<String> authorizerKeys = hiddenKeys.stream()
+                .filter(SettingKeys.AUTHORIZER_KEYS::contains)
+                .toList();
         List<String> otherKeys =
                 hiddenKeys.stream().filter(key -> !authorizerKeys.contains(key)).toList();
         if (!authorizerKeys.isEmpty()) {
@@ -200,7 +208,8 @@ public final class BrokerSettingsFindings {
                     "secrets",
                     "Kafka does not reveal the values of " + String.join(", ", otherKeys)
                             + ". The orders have placeholders for them.",
-                    "Replace " + formatPlaceholders(otherKeys) + " with the old brokers' values when you install the files. In"
+                    "Replace " + formatPlaceholders(otherKeys)
+                            + " with the old brokers' values when you install the files. In"
                             + " target.settings you can name another reference, such as ${file:/path}, or an empty value"
                             + " to leave a key out."));
         }

@@ -28,7 +28,10 @@ import java.util.stream.Collectors;
  * @param quorumListeners the controllers' listeners; empty if the metadata is in ZooKeeper
  */
 public record BrokerTemplate(
-        BrokerConfiguration source, Map<String, String> derivedSettings, Map<String, String> targetSettings, List<Listener> quorumListeners) {
+        BrokerConfiguration source,
+        Map<String, String> derivedSettings,
+        Map<String, String> targetSettings,
+        List<Listener> quorumListeners) {
 
     public static final String SOFTWARE = "kafka";
 
@@ -95,8 +98,11 @@ public record BrokerTemplate(
         Map<String, String> differences = buildSettings(Role.BROKER);
         differences
                 .keySet()
-                .removeAll(Set.of(PROCESS_ROLES, "cluster.id", "initial.controllers", "controller.quorum.bootstrap.servers"));
-        differences.entrySet().removeIf(setting -> !targetSettings.containsKey(setting.getKey()) && isInherited(setting));
+                .removeAll(Set.of(
+                        PROCESS_ROLES, "cluster.id", "initial.controllers", "controller.quorum.bootstrap.servers"));
+        differences
+                .entrySet()
+                .removeIf(setting -> !targetSettings.containsKey(setting.getKey()) && isInherited(setting));
         targetSettings.forEach(differences::putIfAbsent);
         return differences;
     }
@@ -139,8 +145,12 @@ public record BrokerTemplate(
         }
         if (role != Role.BROKER) {
             for (Listener listener : quorumListeners) {
-                Listener configuredListener = findSameName(boundListeners(), listener).orElse(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
-                bound.add(configuredListener.isWildcard() ? listener.withHost(configuredListener.host()) : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
+                Listener configuredListener = findSameName(boundListeners(), listener)
+                        .orElse(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
+                bound.add(
+                        configuredListener.isWildcard()
+                                ? listener.withHost(configuredListener.host())
+                                : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
                 advertised.add(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
             }
         }
@@ -162,9 +172,12 @@ public record BrokerTemplate(
 
     private List<Listener> advertisedListeners() {
         return findTargetListeners(BrokerConfiguration.ADVERTISED_LISTENERS)
-                .orElseGet(() -> findTargetListeners(BrokerConfiguration.LISTENERS).orElseGet(source::advertisedListeners).stream()
-                        .map(listener -> listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER))
-                        .toList());
+                .orElseGet(() ->
+                        findTargetListeners(BrokerConfiguration.LISTENERS)
+                                .orElseGet(source::advertisedListeners)
+                                .stream()
+                                .map(listener -> listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER))
+                                .toList());
     }
 
     private Optional<List<Listener>> findTargetListeners(String key) {
@@ -203,7 +216,8 @@ public record BrokerTemplate(
     private String buildProtocolMap(Map<String, String> settings) {
         Map<String, String> protocols = new TreeMap<>(new BrokerConfiguration(derivedSettings, Set.of()).protocols());
         protocols.putAll(new BrokerConfiguration(settings, Set.of()).protocols());
-        quorumListenerNames().forEach(name -> protocols.putIfAbsent(name, isProtocol(name) ? name : BrokerConfiguration.PLAINTEXT));
+        quorumListenerNames()
+                .forEach(name -> protocols.putIfAbsent(name, isProtocol(name) ? name : BrokerConfiguration.PLAINTEXT));
         boundListeners().stream()
                 .map(Listener::name)
                 .filter(BrokerTemplate::isProtocol)

@@ -104,8 +104,8 @@ final class EffectiveSettings {
         long factor = key.endsWith(".hours") ? 3_600_000 : key.endsWith(".minutes") ? 60_000 : 1;
         return value.number()
                 .map(number -> number.signum() < 0 ? "-1" : toPlainString(number.multiply(BigDecimal.valueOf(factor))))
-                .map(millis ->
-                        new SettingValue(millis, factor == 1 ? millis : millis + " (" + key + "=" + value.displayText() + ")"))
+                .map(millis -> new SettingValue(
+                        millis, factor == 1 ? millis : millis + " (" + key + "=" + value.displayText() + ")"))
                 .orElse(value);
     }
 
@@ -117,7 +117,10 @@ final class EffectiveSettings {
         SettingValue difference = values.remove(SettingKeys.TIMESTAMP_DIFFERENCE);
         if (difference != null) {
             for (String key : List.of(SettingKeys.TIMESTAMP_BEFORE, SettingKeys.TIMESTAMP_AFTER)) {
-                values.merge(key, difference, (newLimit, oldLimit) -> newLimit.normalized().equals(UNLIMITED) ? oldLimit : newLimit);
+                values.merge(
+                        key,
+                        difference,
+                        (newLimit, oldLimit) -> newLimit.normalized().equals(UNLIMITED) ? oldLimit : newLimit);
             }
         }
     }
@@ -163,11 +166,14 @@ final class EffectiveSettings {
             // Every version since 0.11 writes the same record format.
             case SettingKeys.MESSAGE_FORMAT -> text.matches("0\\.([89]|10)\\b.*") ? text : "v2";
             case SettingKeys.PRINCIPAL_BUILDER -> text.isEmpty() ? DEFAULT_PRINCIPAL_BUILDER : text;
-            case BrokerConfiguration.INTER_BROKER_LISTENER, BrokerConfiguration.INTER_BROKER_SECURITY -> text.toUpperCase(Locale.ROOT);
+            case BrokerConfiguration.INTER_BROKER_LISTENER, BrokerConfiguration.INTER_BROKER_SECURITY ->
+                text.toUpperCase(Locale.ROOT);
             default ->
                 text.matches("(?i)true|false|none|required|requested")
                         ? text.toLowerCase(Locale.ROOT)
-                        : parseNumber(text).map(EffectiveSettings::toPlainString).orElseGet(() -> text.replaceAll("\\s*,\\s*", ","));
+                        : parseNumber(text)
+                                .map(EffectiveSettings::toPlainString)
+                                .orElseGet(() -> text.replaceAll("\\s*,\\s*", ","));
         };
     }
 

@@ -24,7 +24,8 @@ public final class InheritedSettings {
      * Returns the settings for nodes that join the source cluster. Its cluster-wide dynamic settings apply to them
      * automatically and are not copied.
      */
-    public static Map<String, String> forSameCluster(BrokerConfiguration source, VersionChange versions, boolean isOnZooKeeper) {
+    public static Map<String, String> forSameCluster(
+            BrokerConfiguration source, VersionChange versions, boolean isOnZooKeeper) {
         Map<String, String> settings = adaptToVersion(source, source.commonSettings(), versions);
         if (isOnZooKeeper && versions.isChange()) {
             settings.putIfAbsent(SettingKeys.PROTOCOL_VERSION, versions.sourceProtocol());
@@ -38,7 +39,8 @@ public final class InheritedSettings {
     public static Map<String, String> forSecondCluster(BrokerConfiguration source, VersionChange versions) {
         Map<String, String> settings = adaptToVersion(
                 source,
-                EffectiveSettings.applyOverrides(source.commonSettings(), source.runtime().clusterWide()),
+                EffectiveSettings.applyOverrides(
+                        source.commonSettings(), source.runtime().clusterWide()),
                 versions);
         settings.keySet().removeIf(key -> SettingKeys.isZooKeeperOnly(key) || !BrokerConfiguration.isCommon(key));
         settings.computeIfPresent(
@@ -56,7 +58,9 @@ public final class InheritedSettings {
         settings.entrySet()
                 .removeIf(setting -> !SettingKeys.isDataSetting(setting.getKey())
                         || setting.getValue().isEmpty());
-        settings.put(BrokerConfiguration.LISTENERS, new Listener(BrokerConfiguration.PLAINTEXT, NodeOrder.ADDRESS_PLACEHOLDER, port).toString());
+        settings.put(
+                BrokerConfiguration.LISTENERS,
+                new Listener(BrokerConfiguration.PLAINTEXT, NodeOrder.ADDRESS_PLACEHOLDER, port).toString());
         return new BrokerConfiguration(settings, Set.of());
     }
 

@@ -42,7 +42,8 @@ final class PluginFindings {
             findings.add(new Finding(
                     Severity.WARNING,
                     "plugins",
-                    "Old brokers run classes that do not come with Kafka: " + MigrationBlocker.abbreviateList(classes) + ".",
+                    "Old brokers run classes that do not come with Kafka: " + MigrationBlocker.abbreviateList(classes)
+                            + ".",
                     "Install the same versions on the new brokers. Without them a broker does not start."));
         }
         if ("true".equals(configuration.settings().get(TIERED_STORAGE_KEY))) {
@@ -65,7 +66,8 @@ final class PluginFindings {
             findings.add(new Finding(
                     Severity.WARNING,
                     "settings",
-                    "Old brokers are not configured alike: " + MigrationBlocker.abbreviateList(configuration.differingSettings())
+                    "Old brokers are not configured alike: "
+                            + MigrationBlocker.abbreviateList(configuration.differingSettings())
                             + ". New brokers get what the first one has.",
                     "Make them alike first, or set the others' values on the new brokers with kafka-configs.sh."));
         }

@@ -24,7 +24,8 @@ public final class RetirementSteps {
     /** Creates the step that deletes the nodes that the given step provisioned. */
     public static RetireNodes undoProvisioning(ProvisionNodes step) {
         Map<String, Integer> ports = new TreeMap<>();
-        step.nodes().forEach(node -> ports.putAll(NodePorts.findConfiguredPorts(step.software(), step.settingsOf(node))));
+        step.nodes()
+                .forEach(node -> ports.putAll(NodePorts.findConfiguredPorts(step.software(), step.settingsOf(node))));
         return new RetireNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Optional.of(ports));
     }
 
@@ -46,7 +47,10 @@ public final class RetirementSteps {
      * inventory's contact points supply them.
      */
     public static RetireNodes ofOldBrokers(
-            MigrationNodes migrationNodes, List<PlannedNode> nodes, BrokerConfiguration source, Optional<KafkaView> view) {
+            MigrationNodes migrationNodes,
+            List<PlannedNode> nodes,
+            BrokerConfiguration source,
+            Optional<KafkaView> view) {
         long distinctPorts = view.stream()
                 .flatMap(state -> state.brokers().stream())
                 .map(KafkaView.LiveBroker::port)
@@ -61,13 +65,19 @@ public final class RetirementSteps {
     }
 
     /** Creates the step that deletes the old dedicated controllers. */
-    public static RetireNodes ofOldControllers(MigrationNodes migrationNodes, List<PlannedNode> nodes, List<Listener> listeners) {
+    public static RetireNodes ofOldControllers(
+            MigrationNodes migrationNodes, List<PlannedNode> nodes, List<Listener> listeners) {
         return ofOldNodes(migrationNodes, nodes, toPortsByName(listeners));
     }
 
-    private static RetireNodes ofOldNodes(MigrationNodes migrationNodes, List<PlannedNode> nodes, Map<String, Integer> ports) {
+    private static RetireNodes ofOldNodes(
+            MigrationNodes migrationNodes, List<PlannedNode> nodes, Map<String, Integer> ports) {
         return new RetireNodes(
-                migrationNodes.source().name(), BrokerTemplate.SOFTWARE, migrationNodes.cluster().version(), nodes, Optional.of(ports));
+                migrationNodes.source().name(),
+                BrokerTemplate.SOFTWARE,
+                migrationNodes.cluster().version(),
+                nodes,
+                Optional.of(ports));
     }
 
     private static Map<String, Integer> toPortsByName(List<Listener> listeners) {

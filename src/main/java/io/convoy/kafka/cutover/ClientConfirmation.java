@@ -22,6 +22,7 @@ record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
     static void saveTo(RunNotes notes, ClientWatch watch) {
         Set<String> clients =
                 watch.listObservations().stream().map(ClientObservation::name).collect(Collectors.toSet());
-        notes.put(NOTE_KEY, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
+        notes.put(
+                NOTE_KEY, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
     }
 }

@@ -37,7 +37,8 @@ record ClientObservation(String name, Kind kind, String description) {
     static List<StepObjection> toObjections(List<ClientObservation> observations) {
         return groupByClient(observations).entrySet().stream()
                 .limit(MAX_OBJECTIONS)
-                .map(client -> StepObjection.waivable(ClientNames.TYPE, client.getKey(), describeAll(client.getValue())))
+                .map(client ->
+                        StepObjection.waivable(ClientNames.TYPE, client.getKey(), describeAll(client.getValue())))
                 .toList();
     }
 

@@ -94,13 +94,16 @@ record ClientWatch(
         ClientWatch updated = new ClientWatch(
                 new WatchTimes(times.begun(), now, now),
                 members.update(sample.members(), times.polled()),
-                sample.producers().map(producerSample -> producers.update(producerSample, now)).orElse(producers),
+                sample.producers()
+                        .map(producerSample -> producers.update(producerSample, now))
+                        .orElse(producers),
                 untraceableTopics,
                 requests.update(sample.requests(), now),
                 sample.requests().failures());
         boolean isQuiet = updated.requestFailures.isEmpty()
                 && updated.listObservations().stream()
-                        .noneMatch(observation -> observation.kind().isTransient() && !waivedClients.contains(observation.name()));
+                        .noneMatch(observation ->
+                                observation.kind().isTransient() && !waivedClients.contains(observation.name()));
         return isQuiet
                 ? new ClientWatch(
                         new WatchTimes(times.begun(), computeQuietSince(now), now),
@@ -140,7 +143,9 @@ record ClientWatch(
     List<ClientObservation> listObservations() {
         List<ClientObservation> observations = new ArrayList<>();
         members.findNotRestarted().forEach(member -> observations.add(notRestarted(member.name(), member.describe())));
-        producers.findNotRestarted().forEach(trace -> observations.add(notRestarted(trace.name(), trace.description())));
+        producers
+                .findNotRestarted()
+                .forEach(trace -> observations.add(notRestarted(trace.name(), trace.description())));
         requests.sightings().forEach((name, sighting) -> observations.add(observeRequests(name, sighting)));
         members.findRejoined()
                 .forEach(member -> observations.add(new ClientObservation(
@@ -175,7 +180,8 @@ record ClientWatch(
                 "client " + name + requestText
                         + (startedClients.isEmpty()
                                 ? ""
-                                : " (running, possibly with the old list: " + MigrationBlocker.abbreviateList(startedClients) + ")"));
+                                : " (running, possibly with the old list: "
+                                        + MigrationBlocker.abbreviateList(startedClients) + ")"));
     }
 
     /**

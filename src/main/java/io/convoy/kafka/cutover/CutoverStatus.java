@@ -1,12 +1,12 @@
 package io.convoy.kafka.cutover;
 
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.kafka.clients.ProducerReader;
 import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
@@ -40,11 +40,13 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         if (watch.requestFailures().isEmpty() && !isQuietTimeOver()) {
             return Outcome.waiting(
                     "No client was seen at " + step.datacenter() + " for "
-                            + watch.quietDuration().toSeconds() + " of " + step.quiet().toSeconds() + " s" + describeRemainingClients(),
+                            + watch.quietDuration().toSeconds() + " of "
+                            + step.quiet().toSeconds() + " s" + describeRemainingClients(),
                     checkAgainAfter);
         }
-        String summary = "No client is seen at " + step.datacenter() + " now" + describeRemainingClients() + describeFailures()
-                + ". Check the clients' bootstrap.servers, then answer this step" + describeProducerSearch();
+        String summary =
+                "No client is seen at " + step.datacenter() + " now" + describeRemainingClients() + describeFailures()
+                        + ". Check the clients' bootstrap.servers, then answer this step" + describeProducerSearch();
         return askOperator(context, OperatorRequest.Need.CONFIRMATION, summary, checkAgainAfter);
     }
 

@@ -69,10 +69,12 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
     private ClientWatch pollClients(LeaveClients step, StepContext context, Set<String> waivedClients) {
         Optional<ClientWatch> previousWatch = ClientWatch.find(context.notes());
-        boolean withProducers = previousWatch.map(watch -> isProducerSampleDue(step, watch, context.now()))
+        boolean withProducers = previousWatch
+                .map(watch -> isProducerSampleDue(step, watch, context.now()))
                 .orElse(true);
         ClientSample sample = sampler.sampleClients(context.cluster(), step.brokers(), withProducers);
-        return previousWatch.map(watch -> watch.update(sample, waivedClients, context.now()))
+        return previousWatch
+                .map(watch -> watch.update(sample, waivedClients, context.now()))
                 .orElseGet(() -> ClientWatch.begin(
                         sample,
                         sampler.findNonIdempotentWrites(context.cluster(), context.now())
@@ -87,7 +89,6 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
 
     private static Duration pollInterval(LeaveClients step) {
         return Collections.min(List.of(
-                MAX_POLL_INTERVAL,
-                step.quiet().dividedBy(POLLS_PER_QUIET_TIME).plusMillis(100)));
+                MAX_POLL_INTERVAL, step.quiet().dividedBy(POLLS_PER_QUIET_TIME).plusMillis(100)));
     }
 }

@@ -33,7 +33,8 @@ record ProducerWatch(
 
     static ProducerWatch begin(ProducerSample sample, Instant now) {
         Map<String, TrackedProducer> known = new HashMap<>();
-        sample.traces().forEach(trace -> known.put(trace.identity(), new TrackedProducer(trace.position(), Optional.empty())));
+        sample.traces()
+                .forEach(trace -> known.put(trace.identity(), new TrackedProducer(trace.position(), Optional.empty())));
         return new ProducerWatch(now, known, List.of(), sample.failure());
     }
 

@@ -86,7 +86,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
                 .isPresent()) {
             return Optional.empty();
         }
-        Set<Integer> runningBrokers = cutover.brokers().stream().map(PlannedBroker::id).collect(Collectors.toSet());
+        Set<Integer> runningBrokers =
+                cutover.brokers().stream().map(PlannedBroker::id).collect(Collectors.toSet());
         runningBrokers.retainAll(sampler.listLiveBrokers(context.cluster()));
         boolean hasStopBegun = runningBrokers.isEmpty()
                 || clearance
@@ -106,11 +107,14 @@ public class ReturnedClientsGuard implements DeletionGuard {
         Set<String> waivedClients = ClientNames.listWaived(context);
         ClientWatch watch = pollClients(cutover, context, waivedClients);
         Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
-        Set<String> confirmedClients = confirmation.map(ClientConfirmation::clients).orElse(Set.of());
+        Set<String> confirmedClients =
+                confirmation.map(ClientConfirmation::clients).orElse(Set.of());
         // The operator's answer covers every client that was running at that time, including idle ones.
         List<ClientObservation> remaining = watch.listObservations().stream()
-                .filter(observation -> !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))
-                .filter(observation -> confirmation.isEmpty() || observation.kind().isRequest())
+                .filter(observation ->
+                        !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))
+                .filter(observation ->
+                        confirmation.isEmpty() || observation.kind().isRequest())
                 .toList();
         List<StepObjection> objections = new ArrayList<>(ClientObservation.toObjections(remaining));
         boolean mustSeeAll = isCountingRequests(position)

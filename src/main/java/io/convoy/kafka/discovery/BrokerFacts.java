@@ -1,8 +1,8 @@
 package io.convoy.kafka.discovery;
 
 import io.convoy.kafka.client.ClusterStateReader;
-import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.GroupReader;
+import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.BrokerId;
@@ -25,7 +25,11 @@ import org.apache.kafka.clients.admin.SupportedVersionRange;
  * @param listeners the client listeners by name, with their security protocols
  */
 record BrokerFacts(
-        String version, boolean isVersionGuessed, String zooKeeperConnect, int groupCount, Map<String, String> listeners) {
+        String version,
+        boolean isVersionGuessed,
+        String zooKeeperConnect,
+        int groupCount,
+        Map<String, String> listeners) {
 
     private static final String METADATA_VERSION = "metadata.version";
 
@@ -57,7 +61,8 @@ record BrokerFacts(
                 .map(BrokerId::new)
                 .findFirst()
                 .orElseThrow(() -> new UnreachableKafkaException("None of its brokers is up"));
-        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerConfigs(List.of(firstBroker)));
+        BrokerConfiguration configuration =
+                BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerConfigs(List.of(firstBroker)));
         return of(
                 configuration,
                 liveCluster.withAdmin(BrokerFacts::readNewestMetadataLevel),

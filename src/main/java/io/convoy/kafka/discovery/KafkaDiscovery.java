@@ -28,7 +28,8 @@ final class KafkaDiscovery implements ClusterDiscovery {
     @Override
     public Cluster discoverCluster(Access access) {
         try {
-            return connections.withTemporaryConnection(KafkaConnection.forAccess(access), liveCluster -> readCluster(liveCluster, access));
+            return connections.withTemporaryConnection(
+                    KafkaConnection.forAccess(access), liveCluster -> readCluster(liveCluster, access));
         } catch (UnreachableKafkaException e) {
             throw unreadableCluster(access, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
@@ -38,7 +39,8 @@ final class KafkaDiscovery implements ClusterDiscovery {
     }
 
     private static Cluster readCluster(LiveCluster liveCluster, Access access) {
-        return KafkaToInventoryMapper.toCluster(liveCluster.readState(), liveCluster.readQuorum(), BrokerFacts.read(liveCluster), access);
+        return KafkaToInventoryMapper.toCluster(
+                liveCluster.readState(), liveCluster.readQuorum(), BrokerFacts.read(liveCluster), access);
     }
 
     private static Refusal unreadableCluster(Access access, String reason) {

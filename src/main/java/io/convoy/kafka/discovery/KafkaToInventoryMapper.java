@@ -38,13 +38,16 @@ final class KafkaToInventoryMapper {
     static KafkaCluster toCluster(KafkaView view, Optional<Quorum> quorum, BrokerFacts facts, Access access) {
         Ownership ownership = new Ownership(
                 Environment.PRODUCTION, Ownership.DEFAULT_TIER, Owner.UNKNOWN, buildLabels(view, quorum, facts));
-        List<Node> nodes = view.brokers().stream().map(KafkaToInventoryMapper::toNode).toList();
+        List<Node> nodes =
+                view.brokers().stream().map(KafkaToInventoryMapper::toNode).toList();
         return new KafkaCluster(
                 new ClusterProfile(toClusterName(view.clusterId()), facts.version(), ownership, computeDataSize(view)),
                 List.of(new Datacenter(UNKNOWN, UNKNOWN, UNKNOWN, new NamedNodes(nodes))),
                 Optional.of(new Access(listContactPoints(view), access.credentials(), access.jmx(), access.security())),
                 Optional.empty(),
-                quorum.isPresent() ? Optional.of(KafkaMetadata.KRAFT) : parseZooKeeperConnect(facts.zooKeeperConnect()));
+                quorum.isPresent()
+                        ? Optional.of(KafkaMetadata.KRAFT)
+                        : parseZooKeeperConnect(facts.zooKeeperConnect()));
     }
 
     /** Derives a cluster name from the unique cluster id, because Kafka clusters have no names. */
@@ -112,7 +115,8 @@ final class KafkaToInventoryMapper {
         return Optional.of(new KafkaMetadata(
                 KafkaMetadata.Mode.ZOOKEEPER,
                 Arrays.stream(servers.split("\\s*,\\s*")).map(Endpoint::parse).toList(),
-                Optional.of(connectString.substring(Math.max(slash, 0))).filter(path -> slash >= 0 && path.length() > 1),
+                Optional.of(connectString.substring(Math.max(slash, 0)))
+                        .filter(path -> slash >= 0 && path.length() > 1),
                 List.of(),
                 Optional.empty()));
     }

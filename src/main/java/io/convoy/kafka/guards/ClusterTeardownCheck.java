@@ -55,8 +55,8 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
         Map<String, ProvisionState> states = new TreeMap<>();
         Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         step.nodes()
-                .forEach(
-                        node -> states.put(node.name(), provisioner.readState(NodeOrder.of(context.cluster(), step, node))));
+                .forEach(node ->
+                        states.put(node.name(), provisioner.readState(NodeOrder.of(context.cluster(), step, node))));
         if (states.values().stream().allMatch(ProvisionState.Absent.class::isInstance)) {
             return Optional.empty();
         }
@@ -66,10 +66,12 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                 .toList();
         String key = "kafka/teardown/" + step.datacenter();
         Optional<StoredProof> stored = context.notes().find(key, StoredProof.class);
-        Optional<StoredProof> proofInUse = stored.filter(storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
-                .filter(storedProof ->
-                        storedProof.wasUsed() || context.now().isBefore(storedProof.at().plus(UNUSED_PROOF_LIFETIME)));
-        proofInUse.ifPresent(storedProof -> context.notes().put(key, new StoredProof(storedProof.runningNodes(), storedProof.at(), true)));
+        Optional<StoredProof> proofInUse = stored.filter(
+                        storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
+                .filter(storedProof -> storedProof.wasUsed()
+                        || context.now().isBefore(storedProof.at().plus(UNUSED_PROOF_LIFETIME)));
+        proofInUse.ifPresent(storedProof ->
+                context.notes().put(key, new StoredProof(storedProof.runningNodes(), storedProof.at(), true)));
         boolean toleratesFailure = proofInUse.isPresent() || !mayHoldData;
         if (toleratesFailure && runningNodeNames.isEmpty()) {
             return Optional.empty();
@@ -90,11 +92,14 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
         context.notes()
                 .put(
                         key,
-                        new StoredProof(proofInUse.map(StoredProof::runningNodes).orElse(runningNodeNames), context.now(), stored.isPresent()));
+                        new StoredProof(
+                                proofInUse.map(StoredProof::runningNodes).orElse(runningNodeNames),
+                                context.now(),
+                                stored.isPresent()));
         return stored.isPresent()
                 ? Optional.empty()
-                : Optional.of(
-                        Outcome.waiting("The proof for " + step.datacenter() + " holds and is being stored", IMMEDIATE_RECHECK));
+                : Optional.of(Outcome.waiting(
+                        "The proof for " + step.datacenter() + " holds and is being stored", IMMEDIATE_RECHECK));
     }
 
     /**

@@ -57,8 +57,10 @@ public final class HiddenTopicsGuard implements DeletionGuard {
         ClusterContents contents = clusters.openShared(context.cluster());
         String datacenter = findDatacenter(step, position.plan()).orElseThrow();
         Set<Integer> leavingBrokers = listLeavingBrokers(step, contents);
-        int expectedBrokers = step instanceof RetireNodes retire ? retire.nodes().size() : leavingBrokers.size();
-        return HiddenTopics.raiseObjections(HiddenTopics.readVisibility(contents, leavingBrokers, datacenter, context), expectedBrokers, context);
+        int expectedBrokers =
+                step instanceof RetireNodes retire ? retire.nodes().size() : leavingBrokers.size();
+        return HiddenTopics.raiseObjections(
+                HiddenTopics.readVisibility(contents, leavingBrokers, datacenter, context), expectedBrokers, context);
     }
 
     private static Optional<String> findDatacenter(Step step, ChangePlan plan) {

@@ -3,8 +3,8 @@ package io.convoy.kafka.guards;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.acls.TopicVisibility;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.kafka.model.LogSpan;
@@ -76,7 +76,10 @@ record LiveClusterContents(TopicAndGroupAdmin admin) implements ClusterContents 
             Map<Long, String> transactionalIds = new HashMap<>();
             awaiter.await(client.listTransactions().all(), "listing transactions")
                     .forEach(listing -> transactionalIds.put(listing.producerId(), listing.transactionalId()));
-            return awaiter.await(client.describeProducers(topicPartitions).all(), "describing producers").entrySet().stream()
+            return awaiter
+                    .await(client.describeProducers(topicPartitions).all(), "describing producers")
+                    .entrySet()
+                    .stream()
                     .filter(partition -> partition.getValue().activeProducers().stream()
                             .anyMatch(producer -> isOtherProducer(producer, transactionalIds, source)))
                     .map(partition -> partition.getKey().topic())

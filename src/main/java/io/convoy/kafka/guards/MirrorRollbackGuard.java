@@ -138,10 +138,11 @@ public final class MirrorRollbackGuard implements DeletionGuard {
         logs.forEach((partition, log) -> {
             boolean isCopy = partition.topic().startsWith(prefix)
                     && partition.topic().length() > prefix.length()
-                    && copiedOffsets.apply(new PartitionId(
-                                    partition.topic().substring(prefix.length()), partition.partition()))
+                    && copiedOffsets
+                            .apply(new PartitionId(partition.topic().substring(prefix.length()), partition.partition()))
                             .isPresent();
-            long fromOffset = Math.max(log.start(), isCopy ? baseline.ends().getOrDefault(partition.toString(), 0L) : 0);
+            long fromOffset =
+                    Math.max(log.start(), isCopy ? baseline.ends().getOrDefault(partition.toString(), 0L) : 0);
             if (fromOffset < log.end() && !destination.hasNoRecordsBetween(partition, fromOffset, log.end())) {
                 losses.add(partition.topic(), "It holds records that are not copies of " + run.source());
             }

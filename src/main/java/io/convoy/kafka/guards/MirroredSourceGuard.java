@@ -8,9 +8,9 @@ import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.twoclusters.EndOffsets;
 import io.convoy.kafka.twoclusters.MirrorBacklog;
 import io.convoy.kafka.twoclusters.MirrorMakerReconciler;
@@ -40,7 +40,8 @@ public final class MirroredSourceGuard implements DeletionGuard {
     private final BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning;
 
     @Inject
-    public MirroredSourceGuard(KafkaConnections connections, ProvisionerSelector provisioners, MirrorMakerReconciler reconciler) {
+    public MirroredSourceGuard(
+            KafkaConnections connections, ProvisionerSelector provisioners, MirrorMakerReconciler reconciler) {
         this(LiveClusterContents.createFactory(connections), provisioners, reconciler::keepRunning);
     }
 
@@ -93,7 +94,8 @@ public final class MirroredSourceGuard implements DeletionGuard {
         backlog.keySet()
                 .forEach(
                         partition -> losses.add(partition.topic(), "It holds records that MirrorMaker has not copied"));
-        logs.forEach((partition, log) -> copiedOffsets.apply(partition)
+        logs.forEach((partition, log) -> copiedOffsets
+                .apply(partition)
                 .filter(offset -> !log.isEmpty())
                 .ifPresent(offset -> {
                     LogSpan copy = copies.logSpanOf(new PartitionId(
@@ -123,7 +125,8 @@ public final class MirroredSourceGuard implements DeletionGuard {
                                 context.now()));
         String remedy = "Move its producers to " + run.destination()
                 + "; the step continues by itself when all records are copied.";
-        return losses.raiseObjections(backlog.isEmpty() ? remedy : remedy + " " + resumeCopying(hasMirror, context), List.of())
+        return losses.raiseObjections(
+                        backlog.isEmpty() ? remedy : remedy + " " + resumeCopying(hasMirror, context), List.of())
                 .or(() -> losses.awaitQuiet(ends.firstRead(), run.quiet()));
     }
 

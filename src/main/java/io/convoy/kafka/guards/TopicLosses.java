@@ -56,7 +56,8 @@ final class TopicLosses {
             }
         });
         MigrationNodes nodes = MigrationNodes.of(context.cluster());
-        int expectedBrokers = (datacenter.equals(nodes.source().name()) ? nodes.sourceNodes() : nodes.targetNodes()).size();
+        int expectedBrokers =
+                (datacenter.equals(nodes.source().name()) ? nodes.sourceNodes() : nodes.targetNodes()).size();
         return HiddenTopics.raiseObjections(visibility, expectedBrokers, context);
     }
 

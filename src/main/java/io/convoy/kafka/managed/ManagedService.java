@@ -15,7 +15,8 @@ public enum ManagedService {
     CONFLUENT_CLOUD("Confluent Cloud", hostMatches(".*\\.confluent\\.cloud")),
     EVENT_HUBS("Azure Event Hubs", hostMatches(".*\\.servicebus\\.windows\\.net")),
     AIVEN("Aiven", hostMatches(".*\\.aivencloud\\.com")),
-    REDPANDA("Redpanda", indicators -> indicators.view()
+    REDPANDA("Redpanda", indicators -> indicators
+            .view()
             .filter(view -> view.clusterId().startsWith("redpanda."))
             .isPresent()),
     STRIMZI("Strimzi", StrimziDetector::isStrimzi);
@@ -35,8 +36,10 @@ public enum ManagedService {
      * may have custom host names.
      */
     public static Optional<ManagedService> detect(ServiceIndicators indicators) {
-        return findFirst(service ->
-                        indicators.declaredService().filter(service.labelValue()::equalsIgnoreCase).isPresent())
+        return findFirst(service -> indicators
+                        .declaredService()
+                        .filter(service.labelValue()::equalsIgnoreCase)
+                        .isPresent())
                 .or(() -> findFirst(service -> service.detector.test(indicators)));
     }
 

@@ -21,7 +21,9 @@ final class StrimziDetector {
     private StrimziDetector() {}
 
     static boolean isStrimzi(ServiceIndicators indicators) {
-        return indicators.listeners().contains(REPLICATION_LISTENER) || indicators.hasDirectory(LOG_DIRECTORY) || indicators.hasHost(HOST);
+        return indicators.listeners().contains(REPLICATION_LISTENER)
+                || indicators.hasDirectory(LOG_DIRECTORY)
+                || indicators.hasHost(HOST);
     }
 
     static boolean hasCruiseControl(ServiceIndicators indicators) {

@@ -17,8 +17,13 @@ final class StrimziFindings {
     private StrimziFindings() {}
 
     static List<Finding> forSharedCluster(ServiceIndicators indicators) {
-        List<Finding> findings = new ArrayList<>(
-                List.of(certificatesFinding(), brokerIdsFinding(), controllersFinding(), listenersFinding(), configurationFinding(), brokerCountFinding()));
+        List<Finding> findings = new ArrayList<>(List.of(
+                certificatesFinding(),
+                brokerIdsFinding(),
+                controllersFinding(),
+                listenersFinding(),
+                configurationFinding(),
+                brokerCountFinding()));
         if (StrimziDetector.hasCruiseControl(indicators)) {
             findings.add(cruiseControlFinding());
         }

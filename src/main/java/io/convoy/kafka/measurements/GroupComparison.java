@@ -21,8 +21,8 @@ record GroupComparison(String group, String topic, Optional<GroupOffsets> before
         before.filter(previous -> current.sum() < previous.sum())
                 .ifPresent(previous -> changes.add("went back by " + (previous.sum() - current.sum())));
         before.filter(previous -> current.partitions() < previous.partitions())
-                .ifPresent(previous -> changes.add(
-                        "offsets for " + current.partitions() + " instead of " + previous.partitions() + " partitions"));
+                .ifPresent(previous -> changes.add("offsets for " + current.partitions() + " instead of "
+                        + previous.partitions() + " partitions"));
         if (current.belowStart() > 0) {
             changes.add("below the start offset in " + Plurals.format(current.belowStart(), "partition")
                     + ": records were deleted before the group committed them");

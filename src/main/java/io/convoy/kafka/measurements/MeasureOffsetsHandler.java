@@ -4,8 +4,8 @@ import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.clients.NonIdempotentWrites;
 import io.convoy.kafka.clients.ProducerReader;
 import io.convoy.kafka.model.MigrationBlocker;
@@ -42,7 +42,9 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
             return new Outcome.Done(measureCluster(step, SHARED_CLUSTER_NAME, admin, context));
         }
         return new Outcome.Done(step.datacenters().stream()
-                .flatMap(name -> measureCluster(step, name, connections.getTopicAdminForSide(context.cluster(), name), context).stream())
+                .flatMap(name ->
+                        measureCluster(step, name, connections.getTopicAdminForSide(context.cluster(), name), context)
+                                .stream())
                 .toList());
     }
 
@@ -55,8 +57,8 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
             notes.putMeasurement("topics/" + cluster, OffsetComparison.describeBaseline(cluster, snapshot));
             return List.of(OffsetComparison.describeSize(cluster, snapshot));
         }
-        OffsetComparison comparison =
-                new OffsetComparison(cluster, notes.find(BASELINE_KEY_PREFIX + cluster, OffsetSnapshot.class), snapshot);
+        OffsetComparison comparison = new OffsetComparison(
+                cluster, notes.find(BASELINE_KEY_PREFIX + cluster, OffsetSnapshot.class), snapshot);
         List<String> blindSpots = step.datacenters().isEmpty() ? describeAcks(admin, context) : TWO_CLUSTER_BLIND_SPOTS;
         notes.putMeasurement("topics/" + cluster, comparison.measureTopics(blindSpots));
         notes.putMeasurement("groups/" + cluster, comparison.measureGroups());

@@ -1,8 +1,8 @@
 package io.convoy.kafka.measurements;
 
 import io.convoy.base.DurationText;
-import io.convoy.execution.notes.Measurement;
 import io.convoy.base.Plurals;
+import io.convoy.execution.notes.Measurement;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import io.convoy.kafka.measurements.TopicComparison.Change;
 import io.convoy.kafka.model.MigrationBlocker;
@@ -74,8 +74,8 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
         List<String> unobserved = new ArrayList<>();
         snapshots()
                 .filter(snapshot -> !snapshot.unreadGroups().isEmpty())
-                .forEach(snapshot -> unobserved.add("Groups not read at " + DurationText.formatInstant(snapshot.at()) + ": "
-                        + MigrationBlocker.abbreviateList(snapshot.unreadGroups()) + "."));
+                .forEach(snapshot -> unobserved.add("Groups not read at " + DurationText.formatInstant(snapshot.at())
+                        + ": " + MigrationBlocker.abbreviateList(snapshot.unreadGroups()) + "."));
         unobserved.add("An offset that went back in one partition while the sum of its topic grew.");
         unobserved.add(
                 "Consumers that commit no offsets to Kafka, share and Streams groups, and groups that Convoy's user"
@@ -97,14 +97,15 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
     List<String> summarize() {
         List<String> lines = new ArrayList<>(List.of(describeSize(cluster, after)));
         Map<Change, List<String>> topicsByChange = new EnumMap<>(Change.class);
-        compareTopics().forEach(topic -> topic.findChanges().keySet().forEach(change -> topicsByChange.computeIfAbsent(
-                        change, kind -> new ArrayList<>())
+        compareTopics().forEach(topic -> topic.findChanges().keySet().forEach(change -> topicsByChange
+                .computeIfAbsent(change, kind -> new ArrayList<>())
                 .add(topic.name())));
-        topicsByChange.forEach((change, topics) -> lines.add(Plurals.format(topics.size(), "topic") + " of " + cluster + " ("
-                + change.describe() + "): " + MigrationBlocker.abbreviateList(topics)));
+        topicsByChange.forEach((change, topics) -> lines.add(Plurals.format(topics.size(), "topic") + " of " + cluster
+                + " (" + change.describe() + "): " + MigrationBlocker.abbreviateList(topics)));
         if (before.isEmpty()) {
             lines.add("There is no earlier measurement of " + cluster + " to compare with");
-        } else if (!topicsByChange.containsKey(Change.END_WENT_BACK) && !topicsByChange.containsKey(Change.START_ADVANCED)) {
+        } else if (!topicsByChange.containsKey(Change.END_WENT_BACK)
+                && !topicsByChange.containsKey(Change.START_ADVANCED)) {
             lines.add("In the partitions of " + cluster
                     + " that were read both times, no end offset is lower and no start"
                     + " offset is higher than before");
@@ -167,7 +168,8 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
 
     private String describeTimes() {
         return "Before: "
-                + before.map(snapshot -> DurationText.formatInstant(snapshot.at())).orElse("not measured") + ". After: "
+                + before.map(snapshot -> DurationText.formatInstant(snapshot.at()))
+                        .orElse("not measured") + ". After: "
                 + DurationText.formatInstant(after.at()) + ".";
     }
 
@@ -178,7 +180,7 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
                 .toList();
         return topics.isEmpty()
                 ? Stream.empty()
-                : Stream.of("Partitions without an answering leader at " + DurationText.formatInstant(snapshot.at()) + ", in "
-                        + MigrationBlocker.abbreviateList(topics) + ".");
+                : Stream.of("Partitions without an answering leader at " + DurationText.formatInstant(snapshot.at())
+                        + ", in " + MigrationBlocker.abbreviateList(topics) + ".");
     }
 }

@@ -127,7 +127,10 @@ final class OffsetReader {
         committed.forEach((partition, offset) -> {
             TopicOffsets topic = topics.get(partition.topic());
             if (offset != null && topic != null) {
-                sums.merge(partition.topic(), topic.toGroupOffsets(partition.partition(), offset.offset()), GroupOffsets::plus);
+                sums.merge(
+                        partition.topic(),
+                        topic.toGroupOffsets(partition.partition(), offset.offset()),
+                        GroupOffsets::plus);
             }
         });
         return sums;

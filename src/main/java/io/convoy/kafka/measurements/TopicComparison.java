@@ -49,7 +49,9 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
         }
         TopicOffsets current = after.get();
         if (current.inSync() < current.replicas()) {
-            changes.put(Change.OUT_OF_SYNC, Plurals.format(current.replicas() - current.inSync(), "replica") + " out of sync");
+            changes.put(
+                    Change.OUT_OF_SYNC,
+                    Plurals.format(current.replicas() - current.inSync(), "replica") + " out of sync");
         }
         if (current.countUnreadPartitions()
                         + before.map(TopicOffsets::countUnreadPartitions).orElse(0)
@@ -60,7 +62,8 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
             if (!previous.id().equals(current.id())) {
                 changes.put(Change.RECREATED, Change.RECREATED.describe());
             }
-            int[] comparablePartitions = previous.listReadPartitions().filter(current::isRead).toArray();
+            int[] comparablePartitions =
+                    previous.listReadPartitions().filter(current::isRead).toArray();
             describeShift("end went back", comparablePartitions, previous.ends(), current.ends())
                     .ifPresent(shift -> changes.put(Change.END_WENT_BACK, shift));
             describeShift("start advanced", comparablePartitions, current.starts(), previous.starts())
@@ -79,7 +82,8 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
                 .sum();
         return shiftedPartitions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(label + " by " + distance + (shiftedPartitions.size() == 1 ? " in partition " : " in partitions ")
+                : Optional.of(label + " by " + distance
+                        + (shiftedPartitions.size() == 1 ? " in partition " : " in partitions ")
                         + MigrationBlocker.abbreviateList(shiftedPartitions));
     }
 

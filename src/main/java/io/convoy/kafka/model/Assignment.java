@@ -21,8 +21,9 @@ public record Assignment(Map<PartitionId, List<BrokerId>> replicas) {
     /** Returns a copy of this assignment with these brokers removed from every partition. */
     public Assignment withoutBrokers(Set<BrokerId> removedBrokers) {
         Map<PartitionId, List<BrokerId>> remaining = new TreeMap<>(replicas);
-        remaining.replaceAll((partition, brokers) ->
-                brokers.stream().filter(broker -> !removedBrokers.contains(broker)).toList());
+        remaining.replaceAll((partition, brokers) -> brokers.stream()
+                .filter(broker -> !removedBrokers.contains(broker))
+                .toList());
         return new Assignment(remaining);
     }
 

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *     does not define, such as {@code super.users}
  * @param differingSettings descriptions of the settings in which other brokers of the cluster differ
  */
-public record BrokerConfiguration(Map<String, String> settings, Set<String> secrets, List<String> differingSettings, RuntimeSettings runtime) {
+public record BrokerConfiguration(
+        Map<String, String> settings, Set<String> secrets, List<String> differingSettings, RuntimeSettings runtime) {
 
     public static final BrokerConfiguration UNKNOWN = new BrokerConfiguration(Map.of(), Set.of());
 
@@ -62,7 +63,8 @@ public record BrokerConfiguration(Map<String, String> settings, Set<String> secr
      * @param clusterWide the dynamic defaults of the whole cluster, which take precedence over the file
      * @param release the major and minor Kafka version, if the broker's defaults reveal it
      */
-    public record RuntimeSettings(Map<String, String> effective, Map<String, String> clusterWide, Optional<String> release) {
+    public record RuntimeSettings(
+            Map<String, String> effective, Map<String, String> clusterWide, Optional<String> release) {
 
         public RuntimeSettings {
             effective = Map.copyOf(effective);
@@ -84,13 +86,15 @@ public record BrokerConfiguration(Map<String, String> settings, Set<String> secr
     /** Returns the configuration of the broker with the lowest id, with the common settings in which the others differ. */
     public static BrokerConfiguration ofFirstBroker(Map<BrokerId, BrokerConfiguration> configurations) {
         Map<String, Map<String, String>> values = new TreeMap<>();
-        new TreeMap<>(configurations).forEach((broker, configuration) -> configuration.commonSettings()
+        new TreeMap<>(configurations).forEach((broker, configuration) -> configuration
+                .commonSettings()
                 .forEach((key, value) -> values.computeIfAbsent(key, ignored -> new TreeMap<>())
                         .merge(value, broker.toString(), (firstIds, secondIds) -> firstIds + ", " + secondIds)));
         List<String> differingSettings = values.entrySet().stream()
                 .filter(setting -> setting.getValue().size() > 1
                         || configurations.values().stream()
-                                .anyMatch(configuration -> !configuration.commonSettings().containsKey(setting.getKey())))
+                                .anyMatch(configuration ->
+                                        !configuration.commonSettings().containsKey(setting.getKey())))
                 .map(setting -> setting.getKey() + " "
                         + setting.getValue().entrySet().stream()
                                 .map(value -> value.getKey() + " (" + value.getValue() + ")")
@@ -99,14 +103,17 @@ public record BrokerConfiguration(Map<String, String> settings, Set<String> secr
         return new TreeMap<>(configurations)
                 .values().stream()
                         .findFirst()
-                        .map(first -> new BrokerConfiguration(first.settings, first.secrets, differingSettings, first.runtime))
+                        .map(first -> new BrokerConfiguration(
+                                first.settings, first.secrets, differingSettings, first.runtime))
                         .orElse(UNKNOWN);
     }
 
     /** Returns whether all brokers of a cluster, old and new, can have the same value for this key. */
     public static boolean isCommon(String key) {
         // Configuration providers resolve variables in the old file, and Kafka reports only the results.
-        return !PER_NODE_KEYS.contains(key) && !METADATA_LOCATION_KEYS.contains(key) && !key.startsWith("config.providers");
+        return !PER_NODE_KEYS.contains(key)
+                && !METADATA_LOCATION_KEYS.contains(key)
+                && !key.startsWith("config.providers");
     }
 
     /** Returns the readable settings that a new broker shares with this one. */
@@ -140,15 +147,17 @@ public record BrokerConfiguration(Map<String, String> settings, Set<String> secr
     public Map<String, String> listeners() {
         Map<String, String> protocols = protocols();
         Map<String, String> listeners = new TreeMap<>();
-        boundListeners().forEach(listener ->
-                listeners.put(listener.name(), protocols.getOrDefault(listener.name(), listener.name())));
+        boundListeners()
+                .forEach(listener ->
+                        listeners.put(listener.name(), protocols.getOrDefault(listener.name(), listener.name())));
         controllerListenerNames().forEach(listeners::remove);
         return listeners;
     }
 
     /** Returns every listener that the process binds. Without {@code listeners}, {@code host.name} and {@code port} define it. */
     public List<Listener> boundListeners() {
-        return Listener.parseAll(find(LISTENERS).orElseGet(() -> formatPlaintextListener(find("host.name"), find("port"))));
+        return Listener.parseAll(
+                find(LISTENERS).orElseGet(() -> formatPlaintextListener(find("host.name"), find("port"))));
     }
 
     /** Returns the listeners that the broker advertises, by the precedence of Kafka 2.8 where the old keys are set. */

@@ -31,12 +31,14 @@ public record Disk(
      * disk, half of the free space is usable.
      */
     Optional<Long> capacity() {
-        return usable.flatMap(freeBytes -> total.map(totalBytes -> held + freeBytes - (long) Math.min(RESERVED_FRACTION * totalBytes, freeBytes / 2.0)));
+        return usable.flatMap(freeBytes -> total.map(
+                totalBytes -> held + freeBytes - (long) Math.min(RESERVED_FRACTION * totalBytes, freeBytes / 2.0)));
     }
 
     /** Returns whether the disk is too full to receive more replicas. */
     public boolean isFull() {
-        return usable.flatMap(freeBytes -> total.map(totalBytes -> freeBytes < Math.min(MIN_FREE_BYTES, MIN_FREE_FRACTION * totalBytes)))
+        return usable.flatMap(freeBytes ->
+                        total.map(totalBytes -> freeBytes < Math.min(MIN_FREE_BYTES, MIN_FREE_FRACTION * totalBytes)))
                 .orElse(false);
     }
 

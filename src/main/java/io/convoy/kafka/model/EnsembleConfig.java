@@ -45,8 +45,8 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
                 .forEach(parts -> servers.put(Integer.parseInt(parts[0]), parts[1].strip()));
         long version = Arrays.stream(text.split("\\R"))
                 .filter(line -> line.startsWith(VERSION_PREFIX))
-                .mapToLong(
-                        line -> Long.parseLong(line.substring(VERSION_PREFIX.length()).strip(), HEXADECIMAL))
+                .mapToLong(line ->
+                        Long.parseLong(line.substring(VERSION_PREFIX.length()).strip(), HEXADECIMAL))
                 .findFirst()
                 .orElse(-1);
         return new EnsembleConfig(servers, version, WEIGHTED.matcher(text).find());
@@ -104,8 +104,8 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
         SortedMap<Integer, String> replaced = new TreeMap<>(servers);
         replaced.computeIfPresent(
                 id,
-                (unused, line) ->
-                        bracketIfIpv6(reporter.host()) + line.substring(hostOf(id).length()));
+                (unused, line) -> bracketIfIpv6(reporter.host())
+                        + line.substring(hostOf(id).length()));
         return new EnsembleConfig(replaced, version, isWeighted);
     }
 

@@ -37,8 +37,8 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
         Map<PartitionId, PartitionState> refreshedById =
                 refreshedPartitions.stream().collect(Collectors.toMap(PartitionState::id, partition -> partition));
         List<PartitionState> merged = partitions.stream()
-                .map(partition ->
-                        Optional.ofNullable(refreshedById.remove(partition.id())).orElse(partition))
+                .map(partition -> Optional.ofNullable(refreshedById.remove(partition.id()))
+                        .orElse(partition))
                 .collect(Collectors.toCollection(ArrayList::new));
         merged.addAll(refreshedById.values());
         return new KafkaView(clusterId, liveBrokers, merged, disks);

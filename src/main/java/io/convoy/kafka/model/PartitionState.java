@@ -11,7 +11,8 @@ import java.util.Set;
  * @param reportedReplicas the replicas as the cluster reports them; unlike {@code replicas}, they include those on
  *     permanently lost brokers
  */
-public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, int minInSync, Replicas reportedReplicas) {
+public record PartitionState(
+        PartitionId id, Replicas replicas, ByteSize size, int minInSync, Replicas reportedReplicas) {
 
     public PartitionState(PartitionId id, Replicas replicas, ByteSize size, int minInSync) {
         this(id, replicas, size, minInSync, replicas);
@@ -19,7 +20,9 @@ public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, i
 
     /** Returns a copy whose {@code replicas} exclude these permanently lost brokers. */
     public PartitionState withoutBrokers(Set<BrokerId> lostBrokers) {
-        return lostBrokers.isEmpty() ? this : new PartitionState(id, replicas.withoutBrokers(lostBrokers), size, minInSync, reportedReplicas);
+        return lostBrokers.isEmpty()
+                ? this
+                : new PartitionState(id, replicas.withoutBrokers(lostBrokers), size, minInSync, reportedReplicas);
     }
 
     /**

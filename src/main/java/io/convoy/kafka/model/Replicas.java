@@ -34,7 +34,8 @@ public record Replicas(
     }
 
     /** Creates the replicas of a partition that is not being reassigned. */
-    public static Replicas withoutReassignment(List<BrokerId> assigned, Optional<BrokerId> leader, Set<BrokerId> inSync) {
+    public static Replicas withoutReassignment(
+            List<BrokerId> assigned, Optional<BrokerId> leader, Set<BrokerId> inSync) {
         return new Replicas(assigned, leader, inSync, Set.of(), Set.of());
     }
 
@@ -43,11 +44,17 @@ public record Replicas(
      * remain.
      */
     public Replicas withoutBrokers(Set<BrokerId> lostBrokers) {
-        List<BrokerId> remaining =
-                assigned.stream().filter(broker -> !lostBrokers.contains(broker)).toList();
+        List<BrokerId> remaining = assigned.stream()
+                .filter(broker -> !lostBrokers.contains(broker))
+                .toList();
         return remaining.isEmpty() || remaining.size() == assigned.size()
                 ? this
-                : new Replicas(remaining, leader, minus(inSync, lostBrokers), minus(adding, lostBrokers), minus(removing, lostBrokers));
+                : new Replicas(
+                        remaining,
+                        leader,
+                        minus(inSync, lostBrokers),
+                        minus(adding, lostBrokers),
+                        minus(removing, lostBrokers));
     }
 
     private static Set<BrokerId> minus(Set<BrokerId> brokers, Set<BrokerId> lostBrokers) {

@@ -37,7 +37,8 @@ final class Canary implements AutoCloseable {
 
     private final CanaryTarget target;
     private final Producer<byte[], byte[]> producer;
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(Canary::newDaemonThread);
+    private final ScheduledExecutorService executor =
+            Executors.newSingleThreadScheduledExecutor(Canary::newDaemonThread);
     private final Map<Integer, Long> waitingSinceNanos = new ConcurrentHashMap<>();
     private final AtomicLong maxWaitNanos = new AtomicLong();
     private final AtomicLong lastReadAtNanos = new AtomicLong(System.nanoTime());
@@ -53,7 +54,8 @@ final class Canary implements AutoCloseable {
     Canary(CanaryTarget target, Producer<byte[], byte[]> producer) {
         this.target = target;
         this.producer = producer;
-        var unused = executor.scheduleWithFixedDelay(this::sendToIdlePartitions, 0, SEND_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = executor.scheduleWithFixedDelay(
+                this::sendToIdlePartitions, 0, SEND_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The cluster and the topic to which a canary writes. */
@@ -71,7 +73,8 @@ final class Canary implements AutoCloseable {
 
     /** Returns whether this canary has stopped and a new one may be started. */
     boolean isReplaceable() {
-        return executor.isShutdown() && (!isLoginRejected() || hasElapsed(loginRejectedAtNanos.get(), LOGIN_RETRY_DELAY));
+        return executor.isShutdown()
+                && (!isLoginRejected() || hasElapsed(loginRejectedAtNanos.get(), LOGIN_RETRY_DELAY));
     }
 
     private boolean isLoginRejected() {
@@ -131,7 +134,8 @@ final class Canary implements AutoCloseable {
         if (sentAtNanos != null && acknowledgedPartitions.contains(partition)) {
             maxWaitNanos.accumulateAndGet(System.nanoTime() - sentAtNanos, Math::max);
         }
-        failure.ifPresentOrElse(exception -> recordFailure(partition, exception), () -> acknowledgedPartitions.add(partition));
+        failure.ifPresentOrElse(
+                exception -> recordFailure(partition, exception), () -> acknowledgedPartitions.add(partition));
     }
 
     /**
@@ -146,7 +150,8 @@ final class Canary implements AutoCloseable {
     }
 
     private void recordFailure(Exception exception) {
-        String reason = String.valueOf(exception.getMessage()).lines().findFirst().orElse("");
+        String reason =
+                String.valueOf(exception.getMessage()).lines().findFirst().orElse("");
         LOG.debugf("The canary cannot write to %s: %s", target.topic(), reason);
         if (isLoginRejected()) {
             return;

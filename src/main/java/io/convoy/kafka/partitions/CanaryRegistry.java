@@ -5,6 +5,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.KafkaView;
+import io.convoy.kafka.partitions.ProducerLatency.LatencyReading;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
@@ -37,14 +38,17 @@ public final class CanaryRegistry implements ProducerLatency {
             stopMeasuring(cluster);
             return LatencyReading.failed("there is no topic " + topic.get());
         }
-        return topic.map(name -> getOrStartCanary(cluster, new Canary.CanaryTarget(KafkaConnection.forCluster(cluster), name))
+        return topic.map(name -> getOrStartCanary(
+                                cluster, new Canary.CanaryTarget(KafkaConnection.forCluster(cluster), name))
                         .readLatency())
                 .orElse(LatencyReading.NONE);
     }
 
     private Canary getOrStartCanary(Cluster cluster, Canary.CanaryTarget target) {
         return canaries.compute(cluster.name(), (name, existing) -> {
-            if (existing != null && !existing.isReplaceable() && existing.target().equals(target)) {
+            if (existing != null
+                    && !existing.isReplaceable()
+                    && existing.target().equals(target)) {
                 return existing;
             }
             if (existing != null) {

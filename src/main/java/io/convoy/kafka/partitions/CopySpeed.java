@@ -34,6 +34,7 @@ record CopySpeed(Instant since, long left) {
         long copiedBytes = left - remainingBytes;
         return elapsed.compareTo(MIN_WINDOW) < 0 || copiedBytes <= 0
                 ? Optional.empty()
-                : Optional.of(Duration.ofSeconds(Math.round((double) elapsed.toSeconds() * remainingBytes / copiedBytes)));
+                : Optional.of(
+                        Duration.ofSeconds(Math.round((double) elapsed.toSeconds() * remainingBytes / copiedBytes)));
     }
 }

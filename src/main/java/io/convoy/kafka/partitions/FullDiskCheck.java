@@ -26,12 +26,14 @@ record FullDiskCheck(MovePartitions step, KafkaView view) {
         if (fullDisks.isEmpty()) {
             return List.of();
         }
-        List<PartitionId> copyingPartitions = listPartitionsCopyingTo(fullDisks.stream().map(Disk::broker).collect(Collectors.toSet()));
+        List<PartitionId> copyingPartitions =
+                listPartitionsCopyingTo(fullDisks.stream().map(Disk::broker).collect(Collectors.toSet()));
         if (!copyingPartitions.isEmpty()) {
             liveCluster.cancelReassignments(copyingPartitions);
         }
         return List.of(new MigrationBlocker(
-                "Almost no space is left in " + MigrationBlocker.abbreviateList(fullDisks) + ", so copies to them were cancelled",
+                "Almost no space is left in " + MigrationBlocker.abbreviateList(fullDisks)
+                        + ", so copies to them were cancelled",
                 "Give them larger disks, or shorten the retention. Convoy continues automatically"));
     }
 
@@ -47,9 +49,10 @@ record FullDiskCheck(MovePartitions step, KafkaView view) {
 
     private boolean wouldCopyToFullDisk(Assignment assignment) {
         Set<BrokerId> fullBrokers = listFullDisks().stream().map(Disk::broker).collect(Collectors.toSet());
-        return view.partitions().stream().anyMatch(partition -> assignment.findReplicas(partition.id()).orElse(List.of()).stream()
-                .anyMatch(broker ->
-                        fullBrokers.contains(broker) && !partition.replicas().existing().contains(broker)));
+        return view.partitions().stream()
+                .anyMatch(partition -> assignment.findReplicas(partition.id()).orElse(List.of()).stream()
+                        .anyMatch(broker -> fullBrokers.contains(broker)
+                                && !partition.replicas().existing().contains(broker)));
     }
 
     private List<Disk> listFullDisks() {

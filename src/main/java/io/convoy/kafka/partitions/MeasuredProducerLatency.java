@@ -5,6 +5,7 @@ import io.convoy.execution.latency.LatencyStore.LatencySample;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.KafkaView;
+import io.convoy.kafka.partitions.ProducerLatency.LatencyReading;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,8 @@ final class MeasuredProducerLatency implements ProducerLatency {
     public boolean hasRisen(StepContext context) {
         return latencyStore
                 .findLatest(context.run())
-                .flatMap(latest -> latencyStore.findFirst(context.run()).map(first -> hasRisen(first, latest, context.now())))
+                .flatMap(latest ->
+                        latencyStore.findFirst(context.run()).map(first -> hasRisen(first, latest, context.now())))
                 .orElse(false);
     }
 

@@ -70,7 +70,8 @@ record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Insta
      * @param missingSince the time at which each needed broker was first seen to be down
      * @param idleBrokers the brokers that are down but not needed, because they hold no replica and will receive none
      */
-    record MissingBrokerStatus(Map<BrokerId, Instant> missingSince, Set<BrokerId> idleBrokers, Duration gracePeriod, Instant now) {
+    record MissingBrokerStatus(
+            Map<BrokerId, Instant> missingSince, Set<BrokerId> idleBrokers, Duration gracePeriod, Instant now) {
 
         MissingBrokerStatus {
             missingSince = new TreeMap<>(missingSince);
@@ -95,7 +96,9 @@ record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Insta
 
         /** Returns the needed brokers that are still within their grace period. */
         Set<BrokerId> awaitedBrokers() {
-            return missingSince.keySet().stream().filter(broker -> !isLost(broker)).collect(Collectors.toSet());
+            return missingSince.keySet().stream()
+                    .filter(broker -> !isLost(broker))
+                    .collect(Collectors.toSet());
         }
 
         /** Adds the excluded brokers to the evidence of a completed step. */

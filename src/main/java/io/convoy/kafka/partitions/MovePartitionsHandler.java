@@ -9,9 +9,9 @@ import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.ObservedBrokers;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.ObservedBrokers;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.partitions.MissingBrokerTracker.MissingBrokerStatus;
@@ -62,7 +62,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
 
     @Inject
     public MovePartitionsHandler(
-            KafkaConnections connections, AssignmentDecisions decisions, ThrottleManager throttleManager, ProducerLatency producerLatency) {
+            KafkaConnections connections,
+            AssignmentDecisions decisions,
+            ThrottleManager throttleManager,
+            ProducerLatency producerLatency) {
         this(connections, decisions, throttleManager, producerLatency, new MissingBrokerTracker());
     }
 
@@ -100,22 +103,29 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
      * @param retiringBrokers the brokers that were emptied earlier and may have been stopped since
      */
     private Outcome advance(
-            MovePartitions step, StepContext context, StepMemory<ReassignmentMemory> memory, List<Integer> retiringBrokers) {
+            MovePartitions step,
+            StepContext context,
+            StepMemory<ReassignmentMemory> memory,
+            List<Integer> retiringBrokers) {
         LiveCluster liveCluster = connections.getCluster(context.cluster());
-        Optional<TrackedReassignment> tracked =
-                Optional.ofNullable(trackedReassignments.remove(context.run())).filter(reassignment -> reassignment.tryRefresh(step, liveCluster));
+        Optional<TrackedReassignment> tracked = Optional.ofNullable(trackedReassignments.remove(context.run()))
+                .filter(reassignment -> reassignment.tryRefresh(step, liveCluster));
         if (tracked.isPresent()) {
             KafkaView cachedView = tracked.get().movingTopicsView();
-            return runWithLatencyFeedback(step, context, memory, cachedView, poll -> advanceReassignment(tracked.get(), poll, List.of()));
+            return runWithLatencyFeedback(
+                    step, context, memory, cachedView, poll -> advanceReassignment(tracked.get(), poll, List.of()));
         }
         long startNanos = System.nanoTime();
         KafkaView view = liveCluster.readState();
         ReassignmentCordons cordons = new ReassignmentCordons(step, liveCluster, view);
-        List<Integer> brokersToUncordon =
-                Stream.concat(retiringBrokers.stream(), step.destination().stream()).toList();
+        List<Integer> brokersToUncordon = Stream.concat(retiringBrokers.stream(), step.destination().stream())
+                .toList();
         uncordonTracker.uncordonNewBrokers(context.run(), cordons.filterLive(brokersToUncordon), cordons::uncordon);
-        MissingBrokerStatus missingBrokers = missingBrokerTracker.update(context.run(), step, view, context.now()).markAsLost(retiringBrokers);
-        Outcome outcome = missingBrokers.addEvidence(runWithLatencyFeedback(step, context, memory, view, poll -> planAndAdvance(poll, missingBrokers, startNanos)));
+        MissingBrokerStatus missingBrokers = missingBrokerTracker
+                .update(context.run(), step, view, context.now())
+                .markAsLost(retiringBrokers);
+        Outcome outcome = missingBrokers.addEvidence(runWithLatencyFeedback(
+                step, context, memory, view, poll -> planAndAdvance(poll, missingBrokers, startNanos)));
         if (outcome instanceof Outcome.Done done) {
             uncordonTracker.forgetRun(context.run());
             producerLatency.stopMeasuring(context.cluster());
@@ -138,8 +148,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
      * broker.
      */
     public Outcome moveLatePartitions(MovePartitions step, StepContext context) {
-        StepMemory<ReassignmentMemory> memory =
-                new StepMemory<>(Optional.of(latePartitionMemories.getOrDefault(context.run(), ReassignmentMemory.EMPTY)));
+        StepMemory<ReassignmentMemory> memory = new StepMemory<>(
+                Optional.of(latePartitionMemories.getOrDefault(context.run(), ReassignmentMemory.EMPTY)));
         Outcome outcome = advance(step, context, memory, step.source());
         if (outcome instanceof Outcome.Done) {
             latePartitionMemories.remove(context.run());
@@ -158,7 +168,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
             Function<ReassignmentPoll, Outcome> action) {
         ReassignmentMemory stepMemory = memory.get().orElse(ReassignmentMemory.EMPTY);
         LatencyReading latency = producerLatency.readLatency(context.cluster(), view);
-        ReassignmentConcurrency concurrency = stepMemory.concurrency()
+        ReassignmentConcurrency concurrency = stepMemory
+                .concurrency()
                 .orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), context.now()))
                 .adapt(
                         latency.maxWait(),
@@ -166,8 +177,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                         step.batch(),
                         context.now());
         memory.set(stepMemory.withConcurrency(concurrency));
-        Outcome outcome =
-                action.apply(new ReassignmentPoll(step, context, connections.getCluster(context.cluster()), view, throttleManager, memory));
+        Outcome outcome = action.apply(new ReassignmentPoll(
+                step, context, connections.getCluster(context.cluster()), view, throttleManager, memory));
         return new ProducerImpactReport(step.batch(), concurrency, latency.failure()).addTo(outcome);
     }
 
@@ -179,7 +190,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         if (!underMinInSync.isEmpty()) {
             return poll.waitForMinInSync(underMinInSync);
         }
-        List<MigrationBlocker> fullDiskBlockers = new FullDiskCheck(poll.step(), poll.view()).cancelCopiesToFullDisks(poll.liveCluster());
+        List<MigrationBlocker> fullDiskBlockers =
+                new FullDiskCheck(poll.step(), poll.view()).cancelCopiesToFullDisks(poll.liveCluster());
         // In a rollback the disks may have been this full before the migration, so operations that copy nothing to them
         // continue.
         if (!fullDiskBlockers.isEmpty() && context.direction() != RunState.Direction.BACK) {
@@ -192,7 +204,12 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                 .match(
                         plan -> {
                             saveDecision(plan.decision(), orientedDecision, context);
-                            return advancePlan(poll, request, plan, fullDiskBlockers, Duration.ofNanos(System.nanoTime() - startNanos));
+                            return advancePlan(
+                                    poll,
+                                    request,
+                                    plan,
+                                    fullDiskBlockers,
+                                    Duration.ofNanos(System.nanoTime() - startNanos));
                         },
                         poll::toBlockedOutcome);
     }
@@ -205,7 +222,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
             Duration fullScanTime) {
         return plan.isComplete()
                 ? poll.complete()
-                : advanceReassignment(new TrackedReassignment(poll.step(), request, plan, poll.view(), fullScanTime), poll, fullDiskBlockers);
+                : advanceReassignment(
+                        new TrackedReassignment(poll.step(), request, plan, poll.view(), fullScanTime),
+                        poll,
+                        fullDiskBlockers);
     }
 
     /**
@@ -213,15 +233,20 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
      *
      * @param fullDiskBlockers the blockers that describe full disks; empty if there are none
      */
-    private Outcome advanceReassignment(TrackedReassignment reassignment, ReassignmentPoll poll, List<MigrationBlocker> fullDiskBlockers) {
+    private Outcome advanceReassignment(
+            TrackedReassignment reassignment, ReassignmentPoll poll, List<MigrationBlocker> fullDiskBlockers) {
         List<ReassignmentOperation> operations =
                 reassignment.nextOperations(poll.memory(), poll.context().now());
-        if (!fullDiskBlockers.isEmpty() && new FullDiskCheck(poll.step(), poll.view()).wouldCopyToFullDisk(operations)) {
+        if (!fullDiskBlockers.isEmpty()
+                && new FullDiskCheck(poll.step(), poll.view()).wouldCopyToFullDisk(operations)) {
             return poll.toBlockedOutcome(fullDiskBlockers);
         }
         trackedReassignments.put(poll.context().run(), reassignment);
         return poll.withView(reassignment.movingTopicsView())
-                .startOperations(operations, reassignment.updateProgress(poll.memory(), poll.context().now()));
+                .startOperations(
+                        operations,
+                        reassignment.updateProgress(
+                                poll.memory(), poll.context().now()));
     }
 
     /**
@@ -234,7 +259,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         }
     }
 
-    private static ReassignmentRequest buildRequest(ReassignmentPoll poll, AssignmentDecision decision, MissingBrokerStatus missingBrokers) {
+    private static ReassignmentRequest buildRequest(
+            ReassignmentPoll poll, AssignmentDecision decision, MissingBrokerStatus missingBrokers) {
         MovePartitions step = poll.step();
         StepContext context = poll.context();
         KafkaView view = poll.view();
@@ -266,7 +292,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     private static List<Integer> excludeLost(List<Integer> brokers, Set<BrokerId> lostBrokers) {
-        return brokers.stream().filter(id -> !lostBrokers.contains(new BrokerId(id))).toList();
+        return brokers.stream()
+                .filter(id -> !lostBrokers.contains(new BrokerId(id)))
+                .toList();
     }
 
     /**

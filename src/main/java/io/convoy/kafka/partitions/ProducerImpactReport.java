@@ -16,13 +16,17 @@ record ProducerImpactReport(int plannedCopies, ReassignmentConcurrency concurren
 
     Outcome addTo(Outcome outcome) {
         if (outcome instanceof Outcome.Waiting waiting) {
-            Progress progressWithLatency = appendDetail(waiting.progress(), Optional.of(concurrency.describe(plannedCopies)));
+            Progress progressWithLatency =
+                    appendDetail(waiting.progress(), Optional.of(concurrency.describe(plannedCopies)));
             return new Outcome.Waiting(
-                    appendDetail(progressWithLatency, canaryFailure.map(reason -> "the canary has no result: " + reason)), waiting.checkAgainAfter());
+                    appendDetail(
+                            progressWithLatency, canaryFailure.map(reason -> "the canary has no result: " + reason)),
+                    waiting.checkAgainAfter());
         }
         if (outcome instanceof Outcome.Done done) {
             List<String> evidence = new ArrayList<>(done.evidence());
-            concurrency.toEvidence(plannedCopies)
+            concurrency
+                    .toEvidence(plannedCopies)
                     .or(() -> canaryFailure.map(reason -> "The canary has no result: " + reason))
                     .ifPresent(evidence::add);
             return new Outcome.Done(evidence);
@@ -31,6 +35,8 @@ record ProducerImpactReport(int plannedCopies, ReassignmentConcurrency concurren
     }
 
     private static Progress appendDetail(Progress progress, Optional<String> detail) {
-        return detail.filter(text -> !text.isEmpty()).map(progress::appendDetail).orElse(progress);
+        return detail.filter(text -> !text.isEmpty())
+                .map(progress::appendDetail)
+                .orElse(progress);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
-import io.convoy.execution.run.Outcome;
 import io.convoy.base.Plurals;
+import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
@@ -39,11 +39,12 @@ final class ReassignmentCompletion {
         Stream<String> sourceEvidence = step.source().stream()
                 .map(id -> "Broker " + id + " has " + Plurals.format(view.countReplicasOn(new BrokerId(id)), "replica")
                         + " of the topics that Convoy can see");
-        Stream<String> destinationEvidence = Stream.of(view.partitions().size() + " visible partitions (" + view.dataSize()
-                + " of one replica each) are on brokers " + step.destination() + ", all in sync");
+        Stream<String> destinationEvidence = Stream.of(view.partitions().size() + " visible partitions ("
+                + view.dataSize() + " of one replica each) are on brokers " + step.destination() + ", all in sync");
         Stream<String> throttleEvidence =
                 step.throttleBytesPerSecond().stream().map(rate -> "Read back: " + throttleRemoval.describe());
-        return new Outcome.Done(
-                Stream.of(destinationEvidence, sourceEvidence, throttleEvidence).flatMap(lines -> lines).toList());
+        return new Outcome.Done(Stream.of(destinationEvidence, sourceEvidence, throttleEvidence)
+                .flatMap(lines -> lines)
+                .toList());
     }
 }

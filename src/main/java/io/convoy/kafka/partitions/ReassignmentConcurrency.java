@@ -24,7 +24,11 @@ import java.util.stream.Stream;
  * @param minCopies the lowest number during the step
  * @param maxWait the longest producer wait during the step; empty if no canary measures it
  */
-public record ReassignmentConcurrency(int copies,@JsonProperty("changed")  Instant changedAt,@JsonProperty("fewest")  int minCopies,@JsonProperty("longest")  Optional<Duration> maxWait) {
+public record ReassignmentConcurrency(
+        int copies,
+        @JsonProperty("changed") Instant changedAt,
+        @JsonProperty("fewest") int minCopies,
+        @JsonProperty("longest") Optional<Duration> maxWait) {
 
     public static final Duration MAX_TOLERATED_WAIT = Duration.ofMillis(500);
 
@@ -33,7 +37,8 @@ public record ReassignmentConcurrency(int copies,@JsonProperty("changed")  Insta
     private static final int MAX_INCREASE_FACTOR = 4;
 
     static ReassignmentConcurrency initial(int plannedCopies, Instant now) {
-        return new ReassignmentConcurrency(plannedCopies, now.minus(DECREASE_COOLDOWN), plannedCopies, Optional.empty());
+        return new ReassignmentConcurrency(
+                plannedCopies, now.minus(DECREASE_COOLDOWN), plannedCopies, Optional.empty());
     }
 
     /**
@@ -43,14 +48,20 @@ public record ReassignmentConcurrency(int copies,@JsonProperty("changed")  Insta
      * @param isStrained whether replicas that are not being moved lag, or the brokers report slow requests
      */
     ReassignmentConcurrency adapt(Optional<Duration> observedWait, boolean isStrained, int plannedCopies, Instant now) {
-        Optional<Duration> newMaxWait = observedWait.flatMap(waitTime ->
-                        maxWait.filter(previousMax -> previousMax.compareTo(waitTime) > 0).or(() -> observedWait))
+        Optional<Duration> newMaxWait = observedWait
+                .flatMap(waitTime -> maxWait.filter(previousMax -> previousMax.compareTo(waitTime) > 0)
+                        .or(() -> observedWait))
                 .or(() -> maxWait);
         Duration sinceLastChange = Duration.between(changedAt, now);
-        if (isStrained || observedWait.filter(waitTime -> waitTime.compareTo(MAX_TOLERATED_WAIT) > 0).isPresent()) {
+        if (isStrained
+                || observedWait
+                        .filter(waitTime -> waitTime.compareTo(MAX_TOLERATED_WAIT) > 0)
+                        .isPresent()) {
             int reducedCopies = sinceLastChange.compareTo(DECREASE_COOLDOWN) < 0 ? copies : Math.max(1, copies / 2);
-            Instant changeTime = reducedCopies < copies || sinceLastChange.compareTo(DECREASE_COOLDOWN) >= 0 ? now : changedAt;
-            return new ReassignmentConcurrency(reducedCopies, changeTime, Math.min(minCopies, reducedCopies), newMaxWait);
+            Instant changeTime =
+                    reducedCopies < copies || sinceLastChange.compareTo(DECREASE_COOLDOWN) >= 0 ? now : changedAt;
+            return new ReassignmentConcurrency(
+                    reducedCopies, changeTime, Math.min(minCopies, reducedCopies), newMaxWait);
         }
         int ceiling = newMaxWait.isPresent() ? MAX_INCREASE_FACTOR * plannedCopies : plannedCopies;
         return sinceLastChange.compareTo(INCREASE_INTERVAL) >= 0 && copies < ceiling
@@ -69,7 +80,8 @@ public record ReassignmentConcurrency(int copies,@JsonProperty("changed")  Insta
     String describe(int plannedCopies) {
         Optional<String> copiesText = copies == plannedCopies
                 ? Optional.empty()
-                : Optional.of("each broker copies " + copies + " instead of " + plannedCopies + " partitions at a time");
+                : Optional.of(
+                        "each broker copies " + copies + " instead of " + plannedCopies + " partitions at a time");
         Optional<String> waitText = maxWait.map(waitTime -> "a producer waited " + waitTime.toMillis() + " ms at most");
         return Stream.concat(copiesText.stream(), waitText.stream()).collect(Collectors.joining("; "));
     }

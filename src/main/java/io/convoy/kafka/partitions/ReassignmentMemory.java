@@ -12,9 +12,13 @@ import java.util.Optional;
  * @param lagSample the latest sample of replica lag; empty if no throttled copy is running
  * @param speed the measured copy speed; empty before any partition has moved
  */
-record ReassignmentMemory(@JsonProperty("pace") Optional<ReassignmentConcurrency> concurrency,@JsonProperty("pulse")  Optional<ReplicaLagSample> lagSample, Optional<CopySpeed> speed) {
+record ReassignmentMemory(
+        @JsonProperty("pace") Optional<ReassignmentConcurrency> concurrency,
+        @JsonProperty("pulse") Optional<ReplicaLagSample> lagSample,
+        Optional<CopySpeed> speed) {
 
-    static final ReassignmentMemory EMPTY = new ReassignmentMemory(Optional.empty(), Optional.empty(), Optional.empty());
+    static final ReassignmentMemory EMPTY =
+            new ReassignmentMemory(Optional.empty(), Optional.empty(), Optional.empty());
 
     ReassignmentMemory withConcurrency(ReassignmentConcurrency updated) {
         return new ReassignmentMemory(Optional.of(updated), lagSample, speed);

@@ -16,11 +16,11 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.partitions.MissingBrokerTracker.MissingBrokerStatus;
 import io.convoy.kafka.reassignment.ReassignmentOperation;
 import io.convoy.kafka.throttle.ReplicaLagSample;
-import io.convoy.kafka.throttle.ThrottleLists;
-import io.convoy.kafka.throttle.ThrottleRemoval;
 import io.convoy.kafka.throttle.ThrottleContext;
+import io.convoy.kafka.throttle.ThrottleLists;
 import io.convoy.kafka.throttle.ThrottleManager;
 import io.convoy.kafka.throttle.ThrottleManager.ThrottleStatus;
+import io.convoy.kafka.throttle.ThrottleRemoval;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,8 @@ record ReassignmentPoll(
     Outcome waitForBrokers(MissingBrokerStatus missingBrokers) {
         return adjustThrottleAndWait(
                 Progress.unmeasured("waits to move further partitions for brokers that are down: "
-                        + MigrationBlocker.abbreviateList(missingBrokers.awaitedBrokers()) + "; after " + DurationText.format(missingBrokers.gracePeriod())
+                        + MigrationBlocker.abbreviateList(missingBrokers.awaitedBrokers()) + "; after "
+                        + DurationText.format(missingBrokers.gracePeriod())
                         + " it continues without them"),
                 POLL_INTERVAL);
     }
@@ -73,14 +74,17 @@ record ReassignmentPoll(
     Outcome toBlockedOutcome(List<MigrationBlocker> blockers) {
         return new Outcome.Blocked(
                 "No further partition is moved: " + MigrationBlocker.describeAll(blockers)
-                        + adjustThrottle().map(throttleStatus -> "; " + throttleStatus.description()).orElse(""),
+                        + adjustThrottle()
+                                .map(throttleStatus -> "; " + throttleStatus.description())
+                                .orElse(""),
                 BLOCKED_POLL_INTERVAL);
     }
 
     Outcome complete() {
         ThrottleRemoval throttleRemoval = throttleManager.removeThrottle(throttleContext());
-        Outcome outcome =
-                throttleRemoval.isDone() ? ReassignmentCompletion.toOutcome(view, step, throttleRemoval) : Outcome.waiting(throttleRemoval.describe(), POLL_INTERVAL);
+        Outcome outcome = throttleRemoval.isDone()
+                ? ReassignmentCompletion.toOutcome(view, step, throttleRemoval)
+                : Outcome.waiting(throttleRemoval.describe(), POLL_INTERVAL);
         return outcome instanceof Outcome.Done done ? verifyLogDirectories(done) : outcome;
     }
 
@@ -113,8 +117,11 @@ record ReassignmentPoll(
             hasElection |= operation.phase() == ReassignmentOperation.Phase.ELECT;
         }
         Progress reportedProgress = delayReason.map(progress::appendDetail).orElse(progress);
-        Optional<ThrottleStatus> throttleStatus =
-                saveLagSampleOf(throttleManager.adjustWithoutRemoving(throttleContextFor(operations), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
+        Optional<ThrottleStatus> throttleStatus = saveLagSampleOf(throttleManager.adjustWithoutRemoving(
+                throttleContextFor(operations),
+                step.throttleBytesPerSecond(),
+                currentMemory().lagSample(),
+                context.now()));
         return toWaitingOutcome(reportedProgress, throttleStatus, hasElection ? POLL_INTERVAL : COPY_POLL_INTERVAL);
     }
 
@@ -130,7 +137,8 @@ record ReassignmentPoll(
     private Optional<String> addReplicas(ReassignmentOperation.Add add) {
         ThrottleLists lists = ThrottleLists.of(add.replicas(), view.partitions());
         Optional<Long> rate = step.throttleBytesPerSecond().filter(ignored -> !lists.isEmpty());
-        if (rate.isPresent() && !throttleManager.throttleNewCopies(throttleContext(), context.run(), lists, rate.get())) {
+        if (rate.isPresent()
+                && !throttleManager.throttleNewCopies(throttleContext(), context.run(), lists, rate.get())) {
             return Optional.of("another Convoy task is changing the throttle");
         }
         liveCluster.reassignPartitions(add.replicas());
@@ -142,13 +150,19 @@ record ReassignmentPoll(
         return toWaitingOutcome(progress, adjustThrottle(), delay);
     }
 
-    private static Outcome toWaitingOutcome(Progress progress, Optional<ThrottleStatus> throttleStatus, Duration delay) {
-        return throttleStatus.map(throttle -> new Outcome.Waiting(progress.appendDetail(throttle.description()), POLL_INTERVAL))
+    private static Outcome toWaitingOutcome(
+            Progress progress, Optional<ThrottleStatus> throttleStatus, Duration delay) {
+        return throttleStatus
+                .map(throttle -> new Outcome.Waiting(progress.appendDetail(throttle.description()), POLL_INTERVAL))
                 .orElseGet(() -> new Outcome.Waiting(progress, delay));
     }
 
     private Optional<ThrottleStatus> adjustThrottle() {
-        return saveLagSampleOf(throttleManager.adjustOrRemove(throttleContext(), step.throttleBytesPerSecond(), currentMemory().lagSample(), context.now()));
+        return saveLagSampleOf(throttleManager.adjustOrRemove(
+                throttleContext(),
+                step.throttleBytesPerSecond(),
+                currentMemory().lagSample(),
+                context.now()));
     }
 
     private Optional<ThrottleStatus> saveLagSampleOf(Optional<ThrottleStatus> throttleStatus) {

@@ -46,12 +46,18 @@ record ReassignmentProgress(int partitions, long bytes, List<Progress.Part> part
     Progress toProgress(ReassignmentScheduler scheduler, Optional<Duration> remainingTime) {
         int unfinished = scheduler.pendingCount();
         String detail = "%d of %d partitions have arrived, %d are moving"
-                .formatted(partitions - unfinished, partitions, scheduler.startedPartitions().size());
-        String remainingText = scheduler.remainingBytes() == 0 ? "" : "; " + new ByteSize(scheduler.remainingBytes()) + " left to copy";
+                .formatted(
+                        partitions - unfinished,
+                        partitions,
+                        scheduler.startedPartitions().size());
+        String remainingText = scheduler.remainingBytes() == 0
+                ? ""
+                : "; " + new ByteSize(scheduler.remainingBytes()) + " left to copy";
         String estimateText = describeEstimate(scheduler.remainingBytes(), remainingTime);
         double arrivedFraction = 1 - (double) unfinished / Math.max(1, partitions);
         double copiedFraction = 1 - (double) scheduler.remainingBytes() / Math.max(1, bytes);
-        return Progress.of(detail + remainingText + estimateText, (arrivedFraction + Math.max(0, copiedFraction)) / 2, parts);
+        return Progress.of(
+                detail + remainingText + estimateText, (arrivedFraction + Math.max(0, copiedFraction)) / 2, parts);
     }
 
     /**
@@ -59,7 +65,8 @@ record ReassignmentProgress(int partitions, long bytes, List<Progress.Part> part
      * remain.
      */
     static String describeEstimate(long bytesLeft, Optional<Duration> remainingTime) {
-        return remainingTime.filter(time -> bytesLeft > 0 && time.toSeconds() > 0)
+        return remainingTime
+                .filter(time -> bytesLeft > 0 && time.toSeconds() > 0)
                 .map(time -> ", about " + DurationText.format(time) + " of copying")
                 .orElse("");
     }

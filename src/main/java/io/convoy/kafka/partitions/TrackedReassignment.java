@@ -53,7 +53,11 @@ final class TrackedReassignment {
      * @param fullScanTime the time that the full scan and the planning took
      */
     TrackedReassignment(
-            MovePartitions step, ReassignmentRequest request, ReassignmentPlan plan, KafkaView view, Duration fullScanTime) {
+            MovePartitions step,
+            ReassignmentRequest request,
+            ReassignmentPlan plan,
+            KafkaView view,
+            Duration fullScanTime) {
         this.step = step;
         this.request = new ReassignmentRequest(List.of(), request.sides(), plan.decision(), request.options());
         this.scheduler = new ReassignmentScheduler(plan);
@@ -61,21 +65,26 @@ final class TrackedReassignment {
         this.view = view;
         cachePartitions(view);
         request.options().priorityTopic().ifPresent(alwaysIncludedTopics::add);
-        view.findLaggingPartition().ifPresent(partition -> alwaysIncludedTopics.add(partition.id().topic()));
+        view.findLaggingPartition()
+                .ifPresent(partition -> alwaysIncludedTopics.add(partition.id().topic()));
         this.nextFullScanNanos = System.nanoTime() + FULL_SCAN_INTERVAL_FACTOR * fullScanTime.toNanos();
     }
 
     /** Returns the operations to start now, within the concurrency limit in the step memory. */
     List<ReassignmentOperation> nextOperations(StepMemory<ReassignmentMemory> memory, Instant now) {
-        ReassignmentConcurrency concurrency = memory.get().flatMap(ReassignmentMemory::concurrency).orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), now));
+        ReassignmentConcurrency concurrency = memory.get()
+                .flatMap(ReassignmentMemory::concurrency)
+                .orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), now));
         return scheduler.nextOperations(concurrency.toLimits(step.batch()));
     }
 
     /** Returns the progress, and updates the copy speed in the step memory. */
     Progress updateProgress(StepMemory<ReassignmentMemory> memory, Instant now) {
         ReassignmentMemory stepMemory = memory.get().orElse(ReassignmentMemory.EMPTY);
-        CopySpeed speed =
-                stepMemory.speed().orElseGet(() -> new CopySpeed(now, scheduler.remainingBytes())).restartIfStale(now, scheduler.remainingBytes());
+        CopySpeed speed = stepMemory
+                .speed()
+                .orElseGet(() -> new CopySpeed(now, scheduler.remainingBytes()))
+                .restartIfStale(now, scheduler.remainingBytes());
         memory.set(stepMemory.withSpeed(speed));
         return progress.toProgress(scheduler, speed.estimateRemainingTime(now, scheduler.remainingBytes()));
     }
@@ -86,7 +95,8 @@ final class TrackedReassignment {
      */
     KafkaView movingTopicsView() {
         List<PartitionState> includedPartitions = Stream.concat(
-                        alwaysIncludedTopics.stream(), scheduler.startedPartitions().stream().map(PartitionId::topic))
+                        alwaysIncludedTopics.stream(),
+                        scheduler.startedPartitions().stream().map(PartitionId::topic))
                 .distinct()
                 .sorted()
                 .flatMap(topic -> partitionsByTopic.getOrDefault(topic, List.of()).stream())
@@ -111,7 +121,8 @@ final class TrackedReassignment {
     }
 
     private boolean refreshMovingTopics(LiveCluster liveCluster) {
-        Set<String> topics = scheduler.startedPartitions().stream().map(PartitionId::topic).collect(Collectors.toSet());
+        Set<String> topics =
+                scheduler.startedPartitions().stream().map(PartitionId::topic).collect(Collectors.toSet());
         try {
             KafkaView refreshed = liveCluster.refreshState(movingTopicsView(), topics);
             return refreshed.brokers().equals(view.brokers()) && applyIfHealthy(refreshed, topics);

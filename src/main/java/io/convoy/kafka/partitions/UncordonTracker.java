@@ -22,8 +22,9 @@ final class UncordonTracker {
      */
     void uncordonNewBrokers(RunId run, List<BrokerId> liveBrokerIds, Consumer<List<BrokerId>> uncordon) {
         Set<BrokerId> uncordoned = uncordonedByRun.getOrDefault(run, Set.of());
-        List<BrokerId> pending =
-                liveBrokerIds.stream().filter(broker -> !uncordoned.contains(broker)).toList();
+        List<BrokerId> pending = liveBrokerIds.stream()
+                .filter(broker -> !uncordoned.contains(broker))
+                .toList();
         if (!pending.isEmpty()) {
             uncordon.accept(pending);
         }

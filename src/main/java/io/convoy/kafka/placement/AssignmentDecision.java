@@ -26,7 +26,9 @@ public record AssignmentDecision(Assignment from, Assignment to) {
      * Returns the decision without these brokers, so that reassignments that were started without them still match it.
      */
     public AssignmentDecision withoutBrokers(Set<BrokerId> lostBrokers) {
-        return lostBrokers.isEmpty() ? this : new AssignmentDecision(from.withoutBrokers(lostBrokers), to.withoutBrokers(lostBrokers));
+        return lostBrokers.isEmpty()
+                ? this
+                : new AssignmentDecision(from.withoutBrokers(lostBrokers), to.withoutBrokers(lostBrokers));
     }
 
     /** Returns whether the partition's running reassignment follows from this decision, in either direction. */

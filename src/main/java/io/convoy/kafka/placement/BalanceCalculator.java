@@ -40,8 +40,12 @@ final class BalanceCalculator {
         return new PlacementBalance(
                 brokerIndexes().mapToObj(this::toBrokerLoad).toList(),
                 Deviation.of(maxDeviationPercent(this::bytesDeviation), explainBytesDeviation(worstBroker)),
-                Deviation.of(maxDeviationPercent(this::replicasDeviation), explainCountDeviation("replicas", findWorstBroker(this::replicasDeviation))),
-                Deviation.of(maxDeviationPercent(this::leadersDeviation), explainCountDeviation("leaders", findWorstBroker(this::leadersDeviation))),
+                Deviation.of(
+                        maxDeviationPercent(this::replicasDeviation),
+                        explainCountDeviation("replicas", findWorstBroker(this::replicasDeviation))),
+                Deviation.of(
+                        maxDeviationPercent(this::leadersDeviation),
+                        explainCountDeviation("leaders", findWorstBroker(this::leadersDeviation))),
                 describeRackImbalance());
     }
 
@@ -95,9 +99,13 @@ final class BalanceCalculator {
     }
 
     private String explainBytesDeviation(int broker) {
-        String prefix = "Broker " + placement.brokerIndex().idAt(broker) + " will hold " + new ByteSize(placement.bytesOn(broker))
-                + ", an even share would be " + new ByteSize(Math.round(shares.byteShare(broker))) + ": ";
-        return prefix + findLargestPartition().map(largest -> findBytesDeviationCause(largest, broker)).orElse("there are no partitions");
+        String prefix = "Broker " + placement.brokerIndex().idAt(broker) + " will hold "
+                + new ByteSize(placement.bytesOn(broker)) + ", an even share would be "
+                + new ByteSize(Math.round(shares.byteShare(broker))) + ": ";
+        return prefix
+                + findLargestPartition()
+                        .map(largest -> findBytesDeviationCause(largest, broker))
+                        .orElse("there are no partitions");
     }
 
     private String findBytesDeviationCause(PartitionState largest, int broker) {
@@ -116,7 +124,8 @@ final class BalanceCalculator {
     }
 
     private String explainCountDeviation(String noun, int broker) {
-        return "Broker " + placement.brokerIndex().idAt(broker) + " will have more or fewer " + noun + " than an even share: "
+        return "Broker " + placement.brokerIndex().idAt(broker) + " will have more or fewer " + noun
+                + " than an even share: "
                 + (hasOnlyFixedReplicas(broker)
                         ? "its partitions were placed earlier"
                         : "partition sizes, racks or existing replicas do not allow an even share");

@@ -26,7 +26,9 @@ final class BrokerIndex {
         rackByBroker = brokers.stream()
                 .mapToInt(broker -> racks.indexOf(rackName(broker)))
                 .toArray();
-        brokersByRack = IntStream.range(0, racks.size()).mapToObj(this::collectBrokersInRack).toList();
+        brokersByRack = IntStream.range(0, racks.size())
+                .mapToObj(this::collectBrokersInRack)
+                .toList();
         IntStream.range(0, brokers.size())
                 .forEach(index -> indexById.put(brokers.get(index).id(), index));
     }
@@ -45,7 +47,10 @@ final class BrokerIndex {
 
     /** Returns the indexes of these brokers, skipping those that are not in the destination. */
     int[] indexesOf(List<BrokerId> ids) {
-        return ids.stream().filter(indexById::containsKey).mapToInt(indexById::get).toArray();
+        return ids.stream()
+                .filter(indexById::containsKey)
+                .mapToInt(indexById::get)
+                .toArray();
     }
 
     List<String> racks() {

@@ -30,8 +30,10 @@ final class EvenShares {
         totalBytes = partitions.stream()
                 .mapToDouble(demand -> (double) demand.state().size().bytes() * demand.replicationFactor())
                 .sum();
-        bytes = computeShares(brokerIndex, partitions, demand -> demand.state().size().bytes(), toCapacityBounds(brokerIndex));
-        replicas = computeShares(brokerIndex, partitions, demand -> 1, WaterFillingSolver.unboundedLimits(brokerIndex.size()));
+        bytes = computeShares(
+                brokerIndex, partitions, demand -> demand.state().size().bytes(), toCapacityBounds(brokerIndex));
+        replicas = computeShares(
+                brokerIndex, partitions, demand -> 1, WaterFillingSolver.unboundedLimits(brokerIndex.size()));
         leaders = computeLeaderShares(brokerIndex, partitions);
     }
 
@@ -82,7 +84,12 @@ final class EvenShares {
                 alreadyPlaced[broker] += weight.applyAsDouble(demand);
             }
         }
-        return new WaterFillingSolver(brokerIndex, withMinimums(alreadyPlaced, limits), computeRackBounds(brokerIndex, partitions, weight), weights).distribute(sum);
+        return new WaterFillingSolver(
+                        brokerIndex,
+                        withMinimums(alreadyPlaced, limits),
+                        computeRackBounds(brokerIndex, partitions, weight),
+                        weights)
+                .distribute(sum);
     }
 
     private static double[] computeLeaderShares(BrokerIndex brokerIndex, List<PartitionDemand> partitions) {
@@ -106,7 +113,8 @@ final class EvenShares {
         double[] weightByReplicationFactor = new double[brokerIndex.size() + 1];
         partitions.stream()
                 .filter(demand -> demand.replicationFactor() <= brokerIndex.size())
-                .forEach(demand -> weightByReplicationFactor[demand.replicationFactor()] += weight.applyAsDouble(demand));
+                .forEach(demand ->
+                        weightByReplicationFactor[demand.replicationFactor()] += weight.applyAsDouble(demand));
         List<Bound> bounds = new ArrayList<>();
         for (int rack = 0; rack < brokerIndex.racks().size(); rack++) {
             double min = 0;
@@ -132,7 +140,8 @@ final class EvenShares {
     private static List<Bound> toCapacityBounds(BrokerIndex brokerIndex) {
         List<Bound> capacities = new ArrayList<>();
         for (int broker = 0; broker < brokerIndex.size(); broker++) {
-            double max = brokerIndex.brokerAt(broker)
+            double max = brokerIndex
+                    .brokerAt(broker)
                     .capacity()
                     .map(ByteSize::bytes)
                     .map(Long::doubleValue)

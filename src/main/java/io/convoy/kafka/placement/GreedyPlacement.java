@@ -31,7 +31,8 @@ final class GreedyPlacement {
         this.placement = placement;
         this.score = score;
         this.pairing = pairing;
-        topicSpread = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
+        topicSpread =
+                new TopicSpread(placement.partitions(), placement.brokerIndex().size());
     }
 
     void placeAll() {
@@ -89,7 +90,8 @@ final class GreedyPlacement {
         int minReplicas = Integer.MAX_VALUE;
         for (int rack = 0; rack < racks; rack++) {
             replicasByRack[rack] = placement.countReplicasInRack(partition, rack);
-            boolean isFull = replicasByRack[rack] == placement.brokerIndex().brokersInRack(rack).size();
+            boolean isFull = replicasByRack[rack]
+                    == placement.brokerIndex().brokersInRack(rack).size();
             minReplicas = isFull ? minReplicas : Math.min(minReplicas, replicasByRack[rack]);
         }
         boolean[] eligible = new boolean[racks];
@@ -121,7 +123,9 @@ final class GreedyPlacement {
         double costOf(int candidate) {
             return placement.hasCapacity(candidate, size)
                     ? score.scoreIncrease(candidate, size, 1)
-                            + SAME_TOPIC_PENALTY * topicSpread.countFor(partition, candidate) * score.marginalCost(candidate, size, 1)
+                            + SAME_TOPIC_PENALTY
+                                    * topicSpread.countFor(partition, candidate)
+                                    * score.marginalCost(candidate, size, 1)
                     : Double.MAX_VALUE;
         }
 

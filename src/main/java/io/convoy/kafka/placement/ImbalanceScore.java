@@ -29,7 +29,8 @@ record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
      */
     double maxDeviation(int broker) {
         boolean isWithinRounding = Math.abs(placement.replicaCountOn(broker) - shares.replicaShare(broker)) < 1;
-        return Math.max(Math.abs(relativeBytesExcess(broker)), isWithinRounding ? 0 : Math.abs(relativeReplicaExcess(broker)));
+        return Math.max(
+                Math.abs(relativeBytesExcess(broker)), isWithinRounding ? 0 : Math.abs(relativeReplicaExcess(broker)));
     }
 
     /** Returns the increase of the score if the broker receives these additional bytes and replicas. */
@@ -43,13 +44,15 @@ record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
      * share.
      */
     double marginalCost(int broker, long bytes, int replicas) {
-        return 2 * (bytes / Math.max(1, shares.byteShare(broker)) + replicas / Math.max(1, shares.replicaShare(broker)));
+        return 2
+                * (bytes / Math.max(1, shares.byteShare(broker)) + replicas / Math.max(1, shares.replicaShare(broker)));
     }
 
     /** Returns the number of bytes that must move between the two brokers to give both the same relative deviation. */
     double bytesToEqualize(int overloadedBroker, int underloadedBroker) {
         return (relativeBytesExcess(overloadedBroker) - relativeBytesExcess(underloadedBroker))
-                / (1 / Math.max(1, shares.byteShare(overloadedBroker)) + 1 / Math.max(1, shares.byteShare(underloadedBroker)));
+                / (1 / Math.max(1, shares.byteShare(overloadedBroker))
+                        + 1 / Math.max(1, shares.byteShare(underloadedBroker)));
     }
 
     private static double scoreIncrease(double amountBefore, double added, double share) {

@@ -42,7 +42,8 @@ final class LeaderSelector {
         partitionsByLeader = IntStream.range(0, placement.brokerIndex().size())
                 .<NavigableSet<Integer>>mapToObj(ignored -> new TreeSet<>())
                 .toList();
-        topicSpread = new TopicSpread(placement.partitions(), placement.brokerIndex().size());
+        topicSpread =
+                new TopicSpread(placement.partitions(), placement.brokerIndex().size());
     }
 
     /** Returns the broker index of each partition's leader; negative if the leader is not in the destination. */
@@ -98,7 +99,8 @@ final class LeaderSelector {
     private void assignGreedily(int partition) {
         leaders[partition] = Arrays.stream(candidates[partition])
                 .boxed()
-                .min(Comparator.<Integer>comparingInt(broker -> partitionsByLeader.get(broker).size())
+                .min(Comparator.<Integer>comparingInt(
+                                broker -> partitionsByLeader.get(broker).size())
                         .thenComparingInt(broker -> topicSpread.countFor(partition, broker)))
                 .orElse(NONE);
         if (leaders[partition] != NONE) {
@@ -111,9 +113,12 @@ final class LeaderSelector {
         boolean improved = true;
         while (improved) {
             improved = false;
-            int minLeaderCount = partitionsByLeader.stream().mapToInt(Set::size).min().orElse(0);
+            int minLeaderCount =
+                    partitionsByLeader.stream().mapToInt(Set::size).min().orElse(0);
             for (int broker = 0; broker < partitionsByLeader.size(); broker++) {
-                improved |= !exhaustedBrokers.get(broker) && partitionsByLeader.get(broker).size() >= minLeaderCount + 2 && tryTransferFrom(broker);
+                improved |= !exhaustedBrokers.get(broker)
+                        && partitionsByLeader.get(broker).size() >= minLeaderCount + 2
+                        && tryTransferFrom(broker);
             }
         }
     }
@@ -135,7 +140,8 @@ final class LeaderSelector {
                         visited.set(next);
                         partitionToReach[next] = partition;
                         queue.add(next);
-                        if (partitionsByLeader.get(next).size() <= partitionsByLeader.get(startBroker).size() - 2) {
+                        if (partitionsByLeader.get(next).size()
+                                <= partitionsByLeader.get(startBroker).size() - 2) {
                             transferAlongChain(startBroker, next, partitionToReach);
                             return true;
                         }
@@ -146,7 +152,8 @@ final class LeaderSelector {
         // A visited broker that leads no more partitions than the start cannot find a chain either, until a transfer is
         // made.
         visited.stream()
-                .filter(broker -> partitionsByLeader.get(broker).size() <= partitionsByLeader.get(startBroker).size())
+                .filter(broker -> partitionsByLeader.get(broker).size()
+                        <= partitionsByLeader.get(startBroker).size())
                 .forEach(exhaustedBrokers::set);
         return false;
     }

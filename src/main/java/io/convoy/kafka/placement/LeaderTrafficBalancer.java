@@ -44,7 +44,8 @@ final class LeaderTrafficBalancer {
                 eligiblePartitions.get(candidate).add(partition);
             }
         }
-        eligiblePartitions.forEach(partitions -> partitions.sort(Comparator.comparingDouble(partition -> bytesIn[partition])));
+        eligiblePartitions.forEach(
+                partitions -> partitions.sort(Comparator.comparingDouble(partition -> bytesIn[partition])));
     }
 
     void balance() {
@@ -65,7 +66,8 @@ final class LeaderTrafficBalancer {
         for (int partition : eligiblePartitions.get(broker)) {
             for (int otherBroker : leaders[partition] == broker ? candidates[partition] : new int[0]) {
                 for (int returnedPartition : partitionsByLeader.get(otherBroker)) {
-                    double gain = inbound.computeGain(broker, otherBroker, partition, returnedPartition) + outbound.computeGain(broker, otherBroker, partition, returnedPartition);
+                    double gain = inbound.computeGain(broker, otherBroker, partition, returnedPartition)
+                            + outbound.computeGain(broker, otherBroker, partition, returnedPartition);
                     if (gain > bestGain) {
                         bestGain = gain;
                         givenPartition = partition;
@@ -91,7 +93,9 @@ final class LeaderTrafficBalancer {
                 partitionsByLeader.get(leaders[partition]).add(partition);
             }
         }
-        return partitionsByLeader.stream().map(LeaderTrafficBalancer::sampleEvenly).toList();
+        return partitionsByLeader.stream()
+                .map(LeaderTrafficBalancer::sampleEvenly)
+                .toList();
     }
 
     private static List<Integer> sampleEvenly(List<Integer> partitions) {

@@ -16,7 +16,11 @@ import java.util.Set;
  * @param isDecided whether an earlier planning pass has decided the whole target
  */
 public record PartitionDemand(
-        PartitionState state, List<BrokerId> keptBrokers, List<BrokerId> replacedBrokers, int replicationFactor, boolean isDecided) {
+        PartitionState state,
+        List<BrokerId> keptBrokers,
+        List<BrokerId> replacedBrokers,
+        int replicationFactor,
+        boolean isDecided) {
 
     public PartitionDemand {
         keptBrokers = List.copyOf(keptBrokers);
@@ -34,13 +38,16 @@ public record PartitionDemand(
 
     private static PartitionDemand forPartition(
             PartitionState state, AssignmentDecision decision, SourceAndDestination sides, Set<BrokerId> destinations) {
-        Optional<List<BrokerId>> previousTarget =
-                decision.to().findReplicas(state.id()).filter(target -> !wasReassignedExternally(state.reportedReplicas(), target, destinations));
-        return previousTarget.filter(destinations::containsAll)
+        Optional<List<BrokerId>> previousTarget = decision.to()
+                .findReplicas(state.id())
+                .filter(target -> !wasReassignedExternally(state.reportedReplicas(), target, destinations));
+        return previousTarget
+                .filter(destinations::containsAll)
                 .map(target -> withFixedTarget(state, target))
                 .orElseGet(() -> withOpenTarget(
                         state,
-                        sides.targetReplicationFactor(previousTarget.map(List::size)
+                        sides.targetReplicationFactor(previousTarget
+                                .map(List::size)
                                 .orElse(state.reportedReplicas().existing().size())),
                         destinations));
     }
@@ -49,7 +56,8 @@ public record PartitionDemand(
      * Returns whether an operator or a tool has given the partition different or additional replicas within the
      * destination. Moving late topics must not undo that.
      */
-    private static boolean wasReassignedExternally(Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
+    private static boolean wasReassignedExternally(
+            Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
         List<BrokerId> assigned = replicas.assigned();
         return !replicas.isBeingReassigned()
                 && assigned.size() >= target.size()

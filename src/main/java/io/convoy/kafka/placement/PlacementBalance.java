@@ -12,7 +12,11 @@ import java.util.Optional;
  *     small
  */
 public record PlacementBalance(
-        List<BrokerLoad> loads, Deviation bytes, Deviation replicas, Deviation leaders, Optional<String> rackImbalance) {
+        List<BrokerLoad> loads,
+        Deviation bytes,
+        Deviation replicas,
+        Deviation leaders,
+        Optional<String> rackImbalance) {
 
     public PlacementBalance {
         loads = List.copyOf(loads);

@@ -26,12 +26,15 @@ final class RackPairing {
                 .toList();
         sourceRacks.stream()
                 .filter(brokerIndex.racks()::contains)
-                .forEach(rack -> destinationBySourceRack.put(rack, brokerIndex.racks().indexOf(rack)));
-        Iterator<String> unpairedRacks =
-                brokerIndex.racks().stream().filter(rack -> !sourceRacks.contains(rack)).iterator();
+                .forEach(rack ->
+                        destinationBySourceRack.put(rack, brokerIndex.racks().indexOf(rack)));
+        Iterator<String> unpairedRacks = brokerIndex.racks().stream()
+                .filter(rack -> !sourceRacks.contains(rack))
+                .iterator();
         sourceRacks.stream()
                 .filter(rack -> !destinationBySourceRack.containsKey(rack) && unpairedRacks.hasNext())
-                .forEach(rack -> destinationBySourceRack.put(rack, brokerIndex.racks().indexOf(unpairedRacks.next())));
+                .forEach(rack ->
+                        destinationBySourceRack.put(rack, brokerIndex.racks().indexOf(unpairedRacks.next())));
     }
 
     /** Returns the index of the destination rack that is paired with this source broker's rack. */

@@ -73,7 +73,8 @@ final class ReplicaLoadBalancer {
     }
 
     private Optional<ReplicaSwap> findSwap(int broker) {
-        ToDoubleFunction<Integer> excess = score.isBytesDeviationLarger(broker) ? score::relativeBytesExcess : score::relativeReplicaExcess;
+        ToDoubleFunction<Integer> excess =
+                score.isBytesDeviationLarger(broker) ? score::relativeBytesExcess : score::relativeReplicaExcess;
         boolean isOverloaded = excess.applyAsDouble(broker) > 0;
         Comparator<Integer> lowestFirst = Comparator.comparingDouble(excess);
         List<Integer> partners = brokerIndexes()

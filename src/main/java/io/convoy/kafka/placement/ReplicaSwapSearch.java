@@ -18,7 +18,8 @@ final class ReplicaSwapSearch {
     private final int underloadedBroker;
     private Optional<ReplicaSwap> best = Optional.empty();
 
-    private ReplicaSwapSearch(WorkingPlacement placement, ImbalanceScore score, int overloadedBroker, int underloadedBroker) {
+    private ReplicaSwapSearch(
+            WorkingPlacement placement, ImbalanceScore score, int overloadedBroker, int underloadedBroker) {
         this.placement = placement;
         this.score = score;
         this.overloadedBroker = overloadedBroker;
@@ -26,7 +27,8 @@ final class ReplicaSwapSearch {
     }
 
     /** Returns the swap with the highest gain; empty if no swap improves the balance. */
-    static Optional<ReplicaSwap> findBestSwap(WorkingPlacement placement, ImbalanceScore score, int overloadedBroker, int underloadedBroker) {
+    static Optional<ReplicaSwap> findBestSwap(
+            WorkingPlacement placement, ImbalanceScore score, int overloadedBroker, int underloadedBroker) {
         ReplicaSwapSearch search = new ReplicaSwapSearch(placement, score, overloadedBroker, underloadedBroker);
         search.run();
         return search.best;
@@ -40,7 +42,8 @@ final class ReplicaSwapSearch {
         for (int partition : movablePartitions) {
             if (index++ % stride == 0 && placement.canMove(partition, overloadedBroker, underloadedBroker)) {
                 considerSwap(partition, ReplicaSwap.NO_PARTITION);
-                considerPartners(partition, findFirstPartitionAtMost(placement.partitionSize(partition) - idealTransferBytes));
+                considerPartners(
+                        partition, findFirstPartitionAtMost(placement.partitionSize(partition) - idealTransferBytes));
             }
         }
     }
@@ -66,12 +69,16 @@ final class ReplicaSwapSearch {
     }
 
     private void considerSwap(int partition, int returnedPartition) {
-        long bytes = placement.partitionSize(partition) - (returnedPartition == ReplicaSwap.NO_PARTITION ? 0 : placement.partitionSize(returnedPartition));
+        long bytes = placement.partitionSize(partition)
+                - (returnedPartition == ReplicaSwap.NO_PARTITION ? 0 : placement.partitionSize(returnedPartition));
         int replicas = returnedPartition == ReplicaSwap.NO_PARTITION ? 1 : 0;
-        double gain = -score.scoreIncrease(overloadedBroker, -bytes, -replicas) - score.scoreIncrease(underloadedBroker, bytes, replicas);
-        boolean fits = placement.hasCapacity(underloadedBroker, bytes) && placement.hasCapacity(overloadedBroker, -bytes);
+        double gain = -score.scoreIncrease(overloadedBroker, -bytes, -replicas)
+                - score.scoreIncrease(underloadedBroker, bytes, replicas);
+        boolean fits =
+                placement.hasCapacity(underloadedBroker, bytes) && placement.hasCapacity(overloadedBroker, -bytes);
         if (fits && gain > best.map(ReplicaSwap::gain).orElse(MIN_GAIN)) {
-            best = Optional.of(new ReplicaSwap(overloadedBroker, underloadedBroker, partition, returnedPartition, gain));
+            best = Optional.of(
+                    new ReplicaSwap(overloadedBroker, underloadedBroker, partition, returnedPartition, gain));
         }
     }
 

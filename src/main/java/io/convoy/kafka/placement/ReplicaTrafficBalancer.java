@@ -40,9 +40,10 @@ final class ReplicaTrafficBalancer {
     ReplicaTrafficBalancer(WorkingPlacement placement, EvenShares shares, double[] bytesIn, double[] bytesOut) {
         this.placement = placement;
         this.shares = shares;
-        this.inbound =
-                new TrafficLoad(bytesIn, placement::holdersOf, placement.brokerIndex().size());
-        this.outbound = new TrafficLoad(bytesOut, placement::holdersOf, placement.brokerIndex().size());
+        this.inbound = new TrafficLoad(
+                bytesIn, placement::holdersOf, placement.brokerIndex().size());
+        this.outbound = new TrafficLoad(
+                bytesOut, placement::holdersOf, placement.brokerIndex().size());
     }
 
     void run() {
@@ -68,7 +69,8 @@ final class ReplicaTrafficBalancer {
         if (loadGap <= 2 * TrafficLoad.TOLERANCE * load.relativeBrokerLoad(busiestBroker)) {
             return false;
         }
-        Optional<ReplicaSwap> best = findBestSwap(busiestBroker, quietestBroker, partition -> load.relativePartitionLoad(partition) > loadGap / 4);
+        Optional<ReplicaSwap> best = findBestSwap(
+                busiestBroker, quietestBroker, partition -> load.relativePartitionLoad(partition) > loadGap / 4);
         best.ifPresent(this::applySwap);
         return best.isPresent();
     }
@@ -93,8 +95,8 @@ final class ReplicaTrafficBalancer {
     }
 
     private static Optional<ReplicaSwap> pickHigherGain(Optional<ReplicaSwap> first, Optional<ReplicaSwap> second) {
-        return second.filter(swap ->
-                        first.filter(firstSwap -> firstSwap.gain() >= swap.gain()).isEmpty())
+        return second.filter(swap -> first.filter(firstSwap -> firstSwap.gain() >= swap.gain())
+                        .isEmpty())
                 .or(() -> first);
     }
 
@@ -111,27 +113,39 @@ final class ReplicaTrafficBalancer {
         Integer smaller = candidates.higher(partition);
         Integer larger = candidates.lower(partition);
         for (int attempt = 0; attempt < NEIGHBOURS; attempt++) {
-            best = pickHigherGain(best, evaluateSwap(partition, Optional.ofNullable(smaller), busiestBroker, quietestBroker));
-            best = pickHigherGain(best, evaluateSwap(partition, Optional.ofNullable(larger), busiestBroker, quietestBroker));
+            best = pickHigherGain(
+                    best, evaluateSwap(partition, Optional.ofNullable(smaller), busiestBroker, quietestBroker));
+            best = pickHigherGain(
+                    best, evaluateSwap(partition, Optional.ofNullable(larger), busiestBroker, quietestBroker));
             smaller = smaller == null ? null : candidates.higher(smaller);
             larger = larger == null ? null : candidates.lower(larger);
         }
         return best;
     }
 
-    private Optional<ReplicaSwap> evaluateSwap(int partition, Optional<Integer> returnedPartition, int busiestBroker, int quietestBroker) {
-        return returnedPartition.filter(otherPartition -> !placement.hasReplicaOn(otherPartition, busiestBroker) && hasSimilarSize(partition, otherPartition, busiestBroker))
-                .map(otherPartition -> new ReplicaSwap(busiestBroker, quietestBroker, partition, otherPartition, computeGain(busiestBroker, quietestBroker, partition, otherPartition)))
+    private Optional<ReplicaSwap> evaluateSwap(
+            int partition, Optional<Integer> returnedPartition, int busiestBroker, int quietestBroker) {
+        return returnedPartition
+                .filter(otherPartition -> !placement.hasReplicaOn(otherPartition, busiestBroker)
+                        && hasSimilarSize(partition, otherPartition, busiestBroker))
+                .map(otherPartition -> new ReplicaSwap(
+                        busiestBroker,
+                        quietestBroker,
+                        partition,
+                        otherPartition,
+                        computeGain(busiestBroker, quietestBroker, partition, otherPartition)))
                 .filter(swap -> swap.gain() > TrafficLoad.MIN_GAIN);
     }
 
     private boolean hasSimilarSize(int partition, int otherPartition, int broker) {
         long additionalBytes = placement.partitionSize(otherPartition) - placement.partitionSize(partition);
-        return Math.abs(additionalBytes) <= MAX_SIZE_DIFFERENCE * shares.byteShare(broker) && placement.hasCapacity(broker, additionalBytes);
+        return Math.abs(additionalBytes) <= MAX_SIZE_DIFFERENCE * shares.byteShare(broker)
+                && placement.hasCapacity(broker, additionalBytes);
     }
 
     /** Returns how much the swap reduces the imbalance of inbound and outbound traffic together. */
     private double computeGain(int from, int to, int givenPartition, int takenPartition) {
-        return inbound.computeGain(from, to, givenPartition, takenPartition) + outbound.computeGain(from, to, givenPartition, takenPartition);
+        return inbound.computeGain(from, to, givenPartition, takenPartition)
+                + outbound.computeGain(from, to, givenPartition, takenPartition);
     }
 }

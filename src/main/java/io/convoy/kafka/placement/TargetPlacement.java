@@ -26,7 +26,8 @@ public record TargetPlacement(Assignment assignment, PlacementBalance balance) {
      *
      * @param traffic the known client traffic
      */
-    public static TargetPlacement compute(List<PartitionDemand> partitions, SourceAndDestination sides, Traffic traffic) {
+    public static TargetPlacement compute(
+            List<PartitionDemand> partitions, SourceAndDestination sides, Traffic traffic) {
         BrokerIndex brokerIndex = new BrokerIndex(sides.destinations());
         WorkingPlacement placement = new WorkingPlacement(brokerIndex, sortLargestFirst(partitions));
         EvenShares shares = new EvenShares(brokerIndex, partitions);
@@ -41,7 +42,8 @@ public record TargetPlacement(Assignment assignment, PlacementBalance balance) {
                 .toArray();
         new ReplicaTrafficBalancer(placement, shares, bytesIn, bytesOut).run();
         int[] leaders = LeaderSelector.selectLeaders(placement, bytesIn, bytesOut);
-        return new TargetPlacement(toAssignment(placement, leaders), BalanceCalculator.calculate(placement, shares, leaders));
+        return new TargetPlacement(
+                toAssignment(placement, leaders), BalanceCalculator.calculate(placement, shares, leaders));
     }
 
     private static List<PartitionDemand> sortLargestFirst(List<PartitionDemand> partitions) {
@@ -58,7 +60,9 @@ public record TargetPlacement(Assignment assignment, PlacementBalance balance) {
             PartitionDemand demand = placement.partitions().get(partition);
             replicas.put(
                     demand.state().id(),
-                    demand.unassignedCount() == 0 ? demand.keptBrokers() : placement.toReplicaList(partition, leaders[partition]));
+                    demand.unassignedCount() == 0
+                            ? demand.keptBrokers()
+                            : placement.toReplicaList(partition, leaders[partition]));
         }
         return new Assignment(replicas);
     }

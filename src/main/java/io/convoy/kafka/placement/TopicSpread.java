@@ -15,7 +15,8 @@ final class TopicSpread {
     TopicSpread(List<PartitionDemand> partitions, int brokerCount) {
         Map<String, int[]> countsByTopic = new HashMap<>();
         countsByPartition = partitions.stream()
-                .map(demand -> countsByTopic.computeIfAbsent(demand.state().id().topic(), ignored -> new int[brokerCount]))
+                .map(demand ->
+                        countsByTopic.computeIfAbsent(demand.state().id().topic(), ignored -> new int[brokerCount]))
                 .toArray(int[][]::new);
     }
 

@@ -11,7 +11,8 @@ import java.util.function.DoubleUnaryOperator;
  *
  * @param weights the relative size of each broker, at least 1
  */
-record WaterFillingSolver(BrokerIndex brokerIndex, List<Bound> brokerBounds, List<Bound> rackBounds, List<Double> weights) {
+record WaterFillingSolver(
+        BrokerIndex brokerIndex, List<Bound> brokerBounds, List<Bound> rackBounds, List<Double> weights) {
 
     private static final int BISECTION_STEPS = 80;
 
@@ -31,7 +32,8 @@ record WaterFillingSolver(BrokerIndex brokerIndex, List<Bound> brokerBounds, Lis
         double level = findLevel(total, this::totalAtLevel);
         for (int rack = 0; rack < rackBounds.size(); rack++) {
             List<Integer> members = brokerIndex.brokersInRack(rack);
-            double rackLevel = findLevel(rackAmountAtLevel(rack, level), candidateLevel -> brokersAmountAtLevel(members, candidateLevel));
+            double rackLevel = findLevel(
+                    rackAmountAtLevel(rack, level), candidateLevel -> brokersAmountAtLevel(members, candidateLevel));
             members.forEach(broker -> shares[broker] = brokerBounds.get(broker).clamp(rackLevel * weights.get(broker)));
         }
         return shares;

@@ -31,8 +31,11 @@ final class WorkingPlacement {
         bytes = new long[brokerIndex.size()];
         replicaCounts = new int[brokerIndex.size()];
         capacities = IntStream.range(0, brokerIndex.size())
-                .mapToLong(broker ->
-                        brokerIndex.brokerAt(broker).capacity().map(ByteSize::bytes).orElse(Long.MAX_VALUE))
+                .mapToLong(broker -> brokerIndex
+                        .brokerAt(broker)
+                        .capacity()
+                        .map(ByteSize::bytes)
+                        .orElse(Long.MAX_VALUE))
                 .toArray();
         movableByBroker = IntStream.range(0, brokerIndex.size())
                 .<NavigableSet<Integer>>mapToObj(ignored -> new TreeSet<>())
@@ -98,7 +101,8 @@ final class WorkingPlacement {
     boolean canMove(int partition, int from, int to) {
         return !hasReplicaOn(partition, to)
                 && (brokerIndex.rackOf(from) == brokerIndex.rackOf(to)
-                        || countReplicasInRack(partition, brokerIndex.rackOf(to)) < countReplicasInRack(partition, brokerIndex.rackOf(from)));
+                        || countReplicasInRack(partition, brokerIndex.rackOf(to))
+                                < countReplicasInRack(partition, brokerIndex.rackOf(from)));
     }
 
     boolean hasCapacity(int broker, long additionalBytes) {

@@ -73,7 +73,8 @@ public final class DrainOutPlanBuilder {
         return List.of(
                 commonSteps.provisionStep(),
                 commonSteps.checkNewClusterStep(),
-                commonSteps.createTopicsStep(
+                commonSteps
+                        .createTopicsStep(
                                 "topics",
                                 "make-topics",
                                 "A consumer that subscribes to a missing topic would notice its creation only after"
@@ -86,7 +87,8 @@ public final class DrainOutPlanBuilder {
                 measurements.measureBefore("topics"),
                 addConsumersStep(),
                 checkConsumersStep(),
-                commonSteps.createTopicsStep(
+                commonSteps
+                        .createTopicsStep(
                                 "producers",
                                 "make-new-topics",
                                 "Topics that were created in " + source + " meanwhile would be missing for producers.")
@@ -133,7 +135,8 @@ public final class DrainOutPlanBuilder {
     }
 
     private StepDraft moveProducersStep() {
-        return commonSteps.switchProducersStep()
+        return commonSteps
+                .switchProducersStep()
                 .withReason("Consumers can finish the source only when no new records arrive there.")
                 .undoneBy(
                         commonSteps.producerSwitchAction(target, source),

@@ -12,10 +12,10 @@ import io.convoy.kafka.managed.ServiceIndicators;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.TopicDefinition;
-import io.convoy.kafka.sharedcluster.StrategyInputs;
-import io.convoy.kafka.sharedcluster.StrategyInputs.MetadataMode;
-import io.convoy.kafka.sharedcluster.StrategyInputs.KafkaVersion;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
+import io.convoy.kafka.sharedcluster.StrategyInputs;
+import io.convoy.kafka.sharedcluster.StrategyInputs.KafkaVersion;
+import io.convoy.kafka.sharedcluster.StrategyInputs.MetadataMode;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.plan.model.ChangePlan;
@@ -74,7 +74,8 @@ record KafkaPlanningSnapshot(
     /** Adds findings about the permissions that the plan's strategy needs and that Convoy's login lacks. */
     ChangePlan addMissingPermissionFindings(ChangePlan plan) {
         boolean isShared = plan.strategy().equals(SharedClusterPlanBuilder.STRATEGY);
-        return plan.withFindings(rights.map(loginRights -> isShared ? loginRights.checkSharedCluster(cluster()) : loginRights.checkTwoClusters())
+        return plan.withFindings(rights.map(loginRights ->
+                        isShared ? loginRights.checkSharedCluster(cluster()) : loginRights.checkTwoClusters())
                 .orElse(List.of()));
     }
 
@@ -91,10 +92,13 @@ record KafkaPlanningSnapshot(
         Optional<KafkaMetadata> declaredMetadata = cluster().match(any -> Optional.empty(), KafkaCluster::metadata);
         boolean usesZooKeeper = migration.sourceState().isPresent()
                 ? quorum.isEmpty()
-                : declaredMetadata.filter(metadata -> metadata.mode() == KafkaMetadata.Mode.ZOOKEEPER)
+                : declaredMetadata
+                        .filter(metadata -> metadata.mode() == KafkaMetadata.Mode.ZOOKEEPER)
                         .isPresent();
         if (usesZooKeeper) {
-            return declaredMetadata.filter(metadata -> !metadata.sharedWith().isEmpty()).isPresent()
+            return declaredMetadata
+                            .filter(metadata -> !metadata.sharedWith().isEmpty())
+                            .isPresent()
                     ? MetadataMode.SHARED_ZOOKEEPER
                     : MetadataMode.ZOOKEEPER;
         }
@@ -115,8 +119,9 @@ record KafkaPlanningSnapshot(
                         racks.stream().flatMap(Optional::stream).distinct().count()),
                 brokersWithoutRack > 0 && brokersWithoutRack < racks.size(),
                 migration.nodes().targetNodes().size(),
-                Math.toIntExact(
-                        migration.nodes().destination().racks().stream().distinct().count()),
+                Math.toIntExact(migration.nodes().destination().racks().stream()
+                        .distinct()
+                        .count()),
                 listeners);
     }
 

@@ -1,9 +1,9 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.kafka.measurements.MeasurementSteps;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.MigrationBlocker;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.kafka.twoclusters.MirrorSettings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
@@ -91,8 +91,8 @@ public final class MirrorMakerPlanBuilder {
                     Severity.WARNING,
                     "MirrorMaker",
                     "It reads its logins for the clusters from its own machine; this plan does not contain them.",
-                    "Before it starts, provide there, without a trailing newline: " + String.join(", ", mirror.listRequiredSecrets())
-                            + "."));
+                    "Before it starts, provide there, without a trailing newline: "
+                            + String.join(", ", mirror.listRequiredSecrets()) + "."));
         }
         return findings;
     }
@@ -101,7 +101,8 @@ public final class MirrorMakerPlanBuilder {
         List<StepDraft> steps = new ArrayList<>();
         steps.add(commonSteps.provisionStep());
         steps.add(commonSteps.checkNewClusterStep());
-        steps.add(commonSteps.createTopicsStep(
+        steps.add(commonSteps
+                .createTopicsStep(
                         "topics",
                         "make-topics",
                         "Create the topics of " + source + " in " + target,
@@ -132,7 +133,8 @@ public final class MirrorMakerPlanBuilder {
                         target,
                         Optional.of(settingOverrides).filter(settings -> !settings.isEmpty()),
                         Optional.empty())
-                : new MakeTopics(source, target, Optional.of(timestampPreservingSettings()), Optional.of(mirror.prefix()));
+                : new MakeTopics(
+                        source, target, Optional.of(timestampPreservingSettings()), Optional.of(mirror.prefix()));
     }
 
     private static Map<String, String> timestampPreservingSettings() {
@@ -160,7 +162,12 @@ public final class MirrorMakerPlanBuilder {
 
     private List<StepDraft> mirroringSteps() {
         return List.of(
-                StepDraft.of("mirror", "start-mirror", "Start MirrorMaker", mirror.startStep(), TwoClusterSteps.DURATION_PER_NODE)
+                StepDraft.of(
+                                "mirror",
+                                "start-mirror",
+                                "Start MirrorMaker",
+                                mirror.startStep(),
+                                TwoClusterSteps.DURATION_PER_NODE)
                         .withReason("It copies records, topic configurations and the groups' offsets, in one"
                                 + " direction only.")
                         .undoneBy(mirror.stopStep(), "Copying stops; the source is not affected."),
@@ -216,8 +223,9 @@ public final class MirrorMakerPlanBuilder {
                                 "Check that every group has offsets in " + target,
                                 new TranslateGroups(source, target, mirror.prefix(), OFFSET_SYNC_WAIT),
                                 OFFSET_SYNC_WAIT.multipliedBy(2))
-                        .withReason("A group without offsets would start at the end and miss records, or at the beginning"
-                                + " and read all of them again.")
+                        .withReason(
+                                "A group without offsets would start at the end and miss records, or at the beginning"
+                                        + " and read all of them again.")
                         .notUndone("This step changes nothing."),
                 StepDraft.of(
                                 "consumers",
@@ -246,7 +254,12 @@ public final class MirrorMakerPlanBuilder {
     }
 
     private List<String> listActiveGroups() {
-        return migration.sourceState().map(SourceState::consumption).map(ConsumptionSnapshot::groups).orElse(List.of()).stream()
+        return migration
+                .sourceState()
+                .map(SourceState::consumption)
+                .map(ConsumptionSnapshot::groups)
+                .orElse(List.of())
+                .stream()
                 .filter(GroupState::hasMembers)
                 .map(GroupState::name)
                 .toList();
@@ -277,7 +290,8 @@ public final class MirrorMakerPlanBuilder {
                         .withReason("After the next step, copies to a LogAppendTime topic get the time at"
                                 + " which they are copied.")
                         .notUndone("This step changes nothing."),
-                commonSteps.createTopicsStep(
+                commonSteps
+                        .createTopicsStep(
                                 "producers",
                                 "set-timestamp-type",
                                 "Give the topics in " + target + " the timestamp type of " + source,
@@ -285,7 +299,8 @@ public final class MirrorMakerPlanBuilder {
                                 "Producers rely on it. Topics that were created in " + source
                                         + " meanwhile get their settings too.")
                         .notUndone("The point of no return has been passed."),
-                commonSteps.switchProducersStep()
+                commonSteps
+                        .switchProducersStep()
                         .withReason("Producers move last: until now every record was in both clusters.")
                         .notUndone("The point of no return has been passed."),
                 commonSteps.awaitQuietStep(),
@@ -297,7 +312,8 @@ public final class MirrorMakerPlanBuilder {
                                 TwoClusterSteps.DURATION_PER_NODE)
                         .withReason("Records that have not been copied would be lost with " + source + ".")
                         .notUndone("This step changes nothing."),
-                commonSteps.createTopicsStep(
+                commonSteps
+                        .createTopicsStep(
                                 "producers",
                                 "set-timestamp-limits",
                                 "Give the topics in " + target + " the timestamp limits of " + source,
@@ -312,7 +328,12 @@ public final class MirrorMakerPlanBuilder {
         return List.of(
                 commonSteps.awaitNoGroupsStep(),
                 commonSteps.retireSourceStep(),
-                StepDraft.of("retirement", "stop-mirror", "Stop MirrorMaker", mirror.stopStep(), TwoClusterSteps.DURATION_PER_NODE)
+                StepDraft.of(
+                                "retirement",
+                                "stop-mirror",
+                                "Stop MirrorMaker",
+                                mirror.stopStep(),
+                                TwoClusterSteps.DURATION_PER_NODE)
                         .withReason("It runs until " + source
                                 + " is gone, so that it copies late records too. It logs errors meanwhile.")
                         .notUndone("The point of no return has been passed."));

@@ -26,14 +26,18 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
     private static final ByteSize BYTES_PER_SECOND = ByteSize.parse("20MiB");
 
     private static final Duration STARTUP_TIME = Duration.ofMinutes(1);
-    private static final long BYTES_PER_DAY = BYTES_PER_SECOND.bytes() * Duration.ofDays(1).toSeconds();
+    private static final long BYTES_PER_DAY =
+            BYTES_PER_SECOND.bytes() * Duration.ofDays(1).toSeconds();
 
     static MirrorWorkerSizing of(MirrorSettings mirror) {
         TwoClusterMigration migration = mirror.migration();
         return new MirrorWorkerSizing(
                 mirror.workers().size(),
                 migration.nodes().targetNodes().size(),
-                migration.sourceState().map(snapshot -> snapshot.view().dataSize()).orElse(new ByteSize(0)));
+                migration
+                        .sourceState()
+                        .map(snapshot -> snapshot.view().dataSize())
+                        .orElse(new ByteSize(0)));
     }
 
     Duration estimateCopyTime() {
@@ -42,7 +46,11 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
 
     List<Finding> findings() {
         int recommendedCount = (int) Math.min(brokerCount, dataSize.bytes() / BYTES_PER_DAY + 1);
-        return recommendedCount > workerCount ? List.of(placementFinding(), tooFewWorkersFinding(new MirrorWorkerSizing(recommendedCount, brokerCount, dataSize))) : List.of(placementFinding());
+        return recommendedCount > workerCount
+                ? List.of(
+                        placementFinding(),
+                        tooFewWorkersFinding(new MirrorWorkerSizing(recommendedCount, brokerCount, dataSize)))
+                : List.of(placementFinding());
     }
 
     private Finding placementFinding() {
@@ -60,8 +68,10 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
         return new Finding(
                 Severity.WARNING,
                 "MirrorMaker",
-                Plurals.format(workerCount, "worker") + " would copy " + dataSize + " for " + DurationText.format(estimateCopyTime()) + ", at "
-                        + BYTES_PER_SECOND + " a second each, while producers go on writing.",
-                "Set 'mirrorWorkers: " + recommended.workerCount + "' in the target: " + DurationText.format(recommended.estimateCopyTime()) + ".");
+                Plurals.format(workerCount, "worker") + " would copy " + dataSize + " for "
+                        + DurationText.format(estimateCopyTime()) + ", at " + BYTES_PER_SECOND
+                        + " a second each, while producers go on writing.",
+                "Set 'mirrorWorkers: " + recommended.workerCount + "' in the target: "
+                        + DurationText.format(recommended.estimateCopyTime()) + ".");
     }
 }

@@ -46,7 +46,10 @@ final class NewClusterConfiguration {
     /** Derives the new cluster's id from the cluster name, the destination and the source's cluster id. */
     static String deriveClusterId(TwoClusterMigration migration) {
         return deriveUuid(migration.nodes().cluster().name() + " " + migration.destination() + " beside "
-                + migration.sourceState().map(snapshot -> snapshot.view().clusterId()).orElse("an unobserved cluster"));
+                + migration
+                        .sourceState()
+                        .map(snapshot -> snapshot.view().clusterId())
+                        .orElse("an unobserved cluster"));
     }
 
     static ProvisionNodes provisionBrokers(TwoClusterMigration migration) {
@@ -61,19 +64,23 @@ final class NewClusterConfiguration {
 
     static BrokerTemplate buildTemplate(TwoClusterMigration migration) {
         Cluster cluster = migration.nodes().cluster();
-        BrokerConfiguration source =
-                findManagedService(migration).isPresent() || migration.sourceBroker().settings().isEmpty()
-                        ? InheritedSettings.keepDataSettings(
-                                migration.sourceBroker(), migration.nodes().clientPort())
-                        : migration.sourceBroker();
+        BrokerConfiguration source = findManagedService(migration).isPresent()
+                        || migration.sourceBroker().settings().isEmpty()
+                ? InheritedSettings.keepDataSettings(
+                        migration.sourceBroker(), migration.nodes().clientPort())
+                : migration.sourceBroker();
         Map<String, String> targetSettings = Provisioning.of(cluster).serverSettings();
         Listener controller = chooseControllerListener(source, targetSettings);
         Map<String, String> settings = InheritedSettings.forSecondCluster(source, VersionChange.of(cluster));
         settings.putAll(buildQuorumSettings(migration, controller.port()));
-        settings.putAll(buildReplicationSettings(source, Math.max(1, migration.nodes().targetNodes().size())));
+        settings.putAll(buildReplicationSettings(
+                source, Math.max(1, migration.nodes().targetNodes().size())));
         if ("SSL".equals(source.listeners().get(source.interBrokerListener()))
                 && !source.protocols().containsKey(controller.name())) {
-            settings.merge(BrokerConfiguration.PROTOCOL_MAP, controller.name() + ":SSL", (existing, entry) -> existing + "," + entry);
+            settings.merge(
+                    BrokerConfiguration.PROTOCOL_MAP,
+                    controller.name() + ":SSL",
+                    (existing, entry) -> existing + "," + entry);
         }
         // A consumer that connects before its topic exists would create the topic with the wrong number of partitions.
         settings.put(AUTO_CREATE, "false");
@@ -86,8 +93,11 @@ final class NewClusterConfiguration {
      */
     static Map<String, String> plannedDifferences(TwoClusterMigration migration) {
         BrokerTemplate template = buildTemplate(migration);
-        Map<String, String> differences = new TreeMap<>(template.brokerConfiguration().settings());
-        differences.keySet().retainAll(Set.of(BrokerConfiguration.LISTENERS, BrokerConfiguration.INTER_BROKER_LISTENER));
+        Map<String, String> differences =
+                new TreeMap<>(template.brokerConfiguration().settings());
+        differences
+                .keySet()
+                .retainAll(Set.of(BrokerConfiguration.LISTENERS, BrokerConfiguration.INTER_BROKER_LISTENER));
         differences.putAll(template.plannedDifferences());
         return differences;
     }
@@ -138,7 +148,10 @@ final class NewClusterConfiguration {
                                 + deriveUuid(deriveClusterId(migration) + " " + node.name()))
                         .collect(Collectors.joining(",")),
                 "controller.quorum.bootstrap.servers",
-                selectVoters(migration).stream().map(endpoint).map(Endpoint::toString).collect(Collectors.joining(",")));
+                selectVoters(migration).stream()
+                        .map(endpoint)
+                        .map(Endpoint::toString)
+                        .collect(Collectors.joining(",")));
     }
 
     /**
@@ -152,7 +165,8 @@ final class NewClusterConfiguration {
         Map.of("default.replication.factor", replicas, "min.insync.replicas", inSync)
                 .forEach((key, defaultValue) -> settings.put(
                         key,
-                        Integer.toString(Math.min(brokerCount, findIntSetting(source, key).orElse(defaultValue)))));
+                        Integer.toString(Math.min(
+                                brokerCount, findIntSetting(source, key).orElse(defaultValue)))));
         Map.of(
                         "offsets.topic.replication.factor", replicas,
                         "transaction.state.log.replication.factor", replicas,
@@ -160,7 +174,8 @@ final class NewClusterConfiguration {
                 .forEach((key, minimum) -> settings.put(
                         key,
                         Integer.toString(Math.min(
-                                brokerCount, Math.max(minimum, findIntSetting(source, key).orElse(0))))));
+                                brokerCount,
+                                Math.max(minimum, findIntSetting(source, key).orElse(0))))));
         settings.put("transaction.state.log.min.isr", Integer.toString(inSync));
         settings.put("share.coordinator.state.topic.min.isr", Integer.toString(inSync));
         return settings;
@@ -176,7 +191,8 @@ final class NewClusterConfiguration {
      * Selects three voters, or one if there are fewer than three nodes. Two voters would tolerate no failure either.
      */
     private static List<PlannedNode> selectVoters(TwoClusterMigration migration) {
-        return VoterSelector.selectVoters(migration.numberedTargets(), migration.numberedTargets().size() < VOTER_COUNT ? 1 : VOTER_COUNT);
+        return VoterSelector.selectVoters(
+                migration.numberedTargets(), migration.numberedTargets().size() < VOTER_COUNT ? 1 : VOTER_COUNT);
     }
 
     private static String deriveUuid(String text) {

@@ -1,9 +1,9 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.kafka.config.BrokerSettingsFindings;
 import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.InheritedSettings;
-import io.convoy.kafka.config.BrokerSettingsFindings;
 import io.convoy.kafka.config.VersionChange;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
@@ -52,7 +52,8 @@ final class NewClusterFindings {
         return findings;
     }
 
-    private static Finding checkManagedSource(TwoClusterMigration migration, BrokerTemplate template, BrokerConfiguration newBroker) {
+    private static Finding checkManagedSource(
+            TwoClusterMigration migration, BrokerTemplate template, BrokerConfiguration newBroker) {
         String message =
                 "The source's listeners and plugins belong to its managed service, so the new brokers inherit only"
                         + " the settings about data. They get the listeners " + newBroker.listeners();
@@ -89,12 +90,16 @@ final class NewClusterFindings {
      */
     private static Optional<Finding> checkControllerSecurity(BrokerTemplate template, BrokerConfiguration newBroker) {
         String name = template.quorumListeners().get(0).name();
-        String interBrokerProtocol = newBroker.listeners().getOrDefault(newBroker.interBrokerListener(), BrokerConfiguration.PLAINTEXT);
+        String interBrokerProtocol =
+                newBroker.listeners().getOrDefault(newBroker.interBrokerListener(), BrokerConfiguration.PLAINTEXT);
         boolean isDecided = template.source().controllerListenerNames().contains(name)
-                || new BrokerConfiguration(template.targetSettings(), Set.of()).protocols().containsKey(name);
+                || new BrokerConfiguration(template.targetSettings(), Set.of())
+                        .protocols()
+                        .containsKey(name);
         return isDecided
                         || interBrokerProtocol.equals(BrokerConfiguration.PLAINTEXT)
-                        || !BrokerConfiguration.PLAINTEXT.equals(newBroker.protocols().get(name))
+                        || !BrokerConfiguration.PLAINTEXT.equals(
+                                newBroker.protocols().get(name))
                 ? Optional.empty()
                 : Optional.of(
                         new Finding(
@@ -108,8 +113,10 @@ final class NewClusterFindings {
                                         + " sasl.mechanism.controller.protocol and that listener's mechanisms and JAAS configuration."));
     }
 
-    private static Optional<Finding> checkPort(TwoClusterMigration migration, BrokerTemplate template, BrokerConfiguration newBroker) {
-        boolean hasOwnContactPoints = migration.nodes()
+    private static Optional<Finding> checkPort(
+            TwoClusterMigration migration, BrokerTemplate template, BrokerConfiguration newBroker) {
+        boolean hasOwnContactPoints = migration
+                .nodes()
                 .cluster()
                 .target()
                 .flatMap(MigrationTarget::access)
@@ -120,7 +127,9 @@ final class NewClusterFindings {
         return hasOwnContactPoints || isAdvertised
                 ? Optional.empty()
                 : Optional.of(new Finding(
-                        template.targetSettings().containsKey(BrokerConfiguration.LISTENERS) ? Severity.BLOCKER : Severity.WARNING,
+                        template.targetSettings().containsKey(BrokerConfiguration.LISTENERS)
+                                ? Severity.BLOCKER
+                                : Severity.WARNING,
                         "target.access",
                         "Convoy would look for the new brokers on port " + port + ", but they advertise "
                                 + Listener.join(newBroker.advertisedListeners()) + ".",

@@ -1,7 +1,7 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.NonConsumerGroup.GroupKind;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
@@ -55,7 +55,8 @@ final class NonConsumerGroupFindings {
                 new Finding(
                         Severity.WARNING,
                         subject,
-                        "MirrorMaker does not copy the state of share groups: " + names + ". " + describeMissedRecords(),
+                        "MirrorMaker does not copy the state of share groups: " + names + ". "
+                                + describeMissedRecords(),
                         describeOffsetResetRemedy() + " They get records again that they have already processed.");
             default ->
                 new Finding(

@@ -2,12 +2,12 @@ package io.convoy.kafka.planning;
 
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.acls.AclReader;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.clients.ClientSurvey;
-import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
 import java.util.List;
@@ -39,8 +39,8 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
      * Creates a reader that uses only the source's addresses, because a different cluster may answer at the new ones.
      */
     static PlanningSnapshotReader forTwoClusters(KafkaConnections connections) {
-        return new PlanningSnapshotReader(
-                cluster -> connections.getTopicAdminForSide(cluster, MigrationNodes.of(cluster).source().name()));
+        return new PlanningSnapshotReader(cluster -> connections.getTopicAdminForSide(
+                cluster, MigrationNodes.of(cluster).source().name()));
     }
 
     KafkaPlanningSnapshot readSnapshot(Cluster cluster) {
@@ -62,7 +62,8 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
         return readWithFallback(cluster, PlanningSnapshotReader::readBrokerState);
     }
 
-    private KafkaPlanningSnapshot readWithFallback(Cluster cluster, BiFunction<MigrationNodes, TopicAndGroupAdmin, KafkaPlanningSnapshot> reader) {
+    private KafkaPlanningSnapshot readWithFallback(
+            Cluster cluster, BiFunction<MigrationNodes, TopicAndGroupAdmin, KafkaPlanningSnapshot> reader) {
         MigrationNodes nodes = MigrationNodes.of(cluster);
         try {
             return reader.apply(nodes, adminProvider.apply(cluster));
@@ -76,13 +77,16 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
     }
 
     private static KafkaPlanningSnapshot readBrokerState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
-        SourceState sourceState = new SourceState(admin.readState(), List.of(), new ConsumptionSnapshot(Map.of(), List.of()));
-        return new KafkaPlanningSnapshot(new TwoClusterMigration(nodes, Optional.of(sourceState)), admin.readQuorum(), List.of());
+        SourceState sourceState =
+                new SourceState(admin.readState(), List.of(), new ConsumptionSnapshot(Map.of(), List.of()));
+        return new KafkaPlanningSnapshot(
+                new TwoClusterMigration(nodes, Optional.of(sourceState)), admin.readQuorum(), List.of());
     }
 
     private static KafkaPlanningSnapshot readFullState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
         TwoClusterMigration migration = TwoClusterMigration.observe(nodes, admin);
-        List<String> listeners = List.copyOf(migration.sourceBroker().listeners().keySet());
+        List<String> listeners =
+                List.copyOf(migration.sourceBroker().listeners().keySet());
         return new KafkaPlanningSnapshot(
                 migration,
                 admin.readQuorum(),

@@ -20,7 +20,10 @@ final class ProposingPlanner implements Planner {
 
     ProposingPlanner(KafkaConnections connections, SharedClusterPlanner sharedClusterPlanner) {
         this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections);
-        this.planners = List.of(sharedClusterPlanner, TwoClusterPlanner.forDrainOut(snapshotReader), TwoClusterPlanner.forMirrorMaker(snapshotReader));
+        this.planners = List.of(
+                sharedClusterPlanner,
+                TwoClusterPlanner.forDrainOut(snapshotReader),
+                TwoClusterPlanner.forMirrorMaker(snapshotReader));
     }
 
     @Override
@@ -33,7 +36,8 @@ final class ProposingPlanner implements Planner {
         KafkaPlanningSnapshot snapshot = snapshotReader.readSnapshot(cluster);
         StrategyChoice choice = snapshot.chooseStrategy();
         SnapshotPlanner planner = findPlanner(choice);
-        return new StrategyAdvice(choice).explainProposed(planner.planFromSnapshot(fleet, readAgainIfUnobserved(snapshot, planner)));
+        return new StrategyAdvice(choice)
+                .explainProposed(planner.planFromSnapshot(fleet, readAgainIfUnobserved(snapshot, planner)));
     }
 
     @Override
@@ -41,7 +45,9 @@ final class ProposingPlanner implements Planner {
         KafkaPlanningSnapshot snapshot = snapshotReader.readSnapshot(cluster);
         StrategyChoice choice = snapshot.chooseStrategy();
         SnapshotPlanner planner = findPlanner(choice);
-        return Stream.concat(planner.extractFacts(readAgainIfUnobserved(snapshot, planner)).stream(), Stream.of(new StrategyAdvice(choice).strategyFact()))
+        return Stream.concat(
+                        planner.extractFacts(readAgainIfUnobserved(snapshot, planner)).stream(),
+                        Stream.of(new StrategyAdvice(choice).strategyFact()))
                 .toList();
     }
 
@@ -54,7 +60,8 @@ final class ProposingPlanner implements Planner {
      * Reads an unreachable source again with the planner's own reader. The shared-cluster planner can still reach a
      * cluster of which only new brokers remain.
      */
-    private static KafkaPlanningSnapshot readAgainIfUnobserved(KafkaPlanningSnapshot snapshot, SnapshotPlanner planner) {
+    private static KafkaPlanningSnapshot readAgainIfUnobserved(
+            KafkaPlanningSnapshot snapshot, SnapshotPlanner planner) {
         return snapshot.view().isPresent() ? snapshot : planner.snapshotReader().readSnapshot(snapshot.cluster());
     }
 

@@ -42,7 +42,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
     @Override
     public ChangePlan draftPlan(String fleet, KafkaPlanningSnapshot snapshot) {
         return SharedClusterPlanBuilder.build(
-                fleet, toMigration(snapshot, migration -> migration.withDetails(connections.getCluster(snapshot.cluster()), clock.instant())));
+                fleet,
+                toMigration(
+                        snapshot,
+                        migration ->
+                                migration.withDetails(connections.getCluster(snapshot.cluster()), clock.instant())));
     }
 
     @Override
@@ -55,9 +59,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
      *
      * @param readDetails reads the additional state that only this strategy's steps need
      */
-    private static SharedClusterMigration toMigration(KafkaPlanningSnapshot snapshot, UnaryOperator<SharedClusterMigration> readDetails) {
+    private static SharedClusterMigration toMigration(
+            KafkaPlanningSnapshot snapshot, UnaryOperator<SharedClusterMigration> readDetails) {
         if (snapshot.view().isEmpty()) {
-            return SharedClusterMigration.fromInventory(snapshot.cluster(), snapshot.migration().accessFailure());
+            return SharedClusterMigration.fromInventory(
+                    snapshot.cluster(), snapshot.migration().accessFailure());
         }
         try {
             return readDetails.apply(SharedClusterMigration.fromSnapshot(

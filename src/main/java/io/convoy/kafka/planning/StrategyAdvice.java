@@ -79,11 +79,13 @@ final class StrategyAdvice {
                 Severity.NOTE,
                 SUBJECT,
                 "Not " + alternative + ": "
-                        + (drawbacks.isEmpty() ? "it would work too, but costs more" : String.join("; ", drawbacks)) + ".",
+                        + (drawbacks.isEmpty() ? "it would work too, but costs more" : String.join("; ", drawbacks))
+                        + ".",
                 "The cost would be: " + COST_BY_STRATEGY.get(alternative));
     }
 
-    private static ChangePlan copyPlanWith(ChangePlan plan, String summary, List<Finding> leadingFindings, List<Fact> facts) {
+    private static ChangePlan copyPlanWith(
+            ChangePlan plan, String summary, List<Finding> leadingFindings, List<Fact> facts) {
         List<Finding> findings = new ArrayList<>(leadingFindings);
         findings.addAll(plan.findings());
         return new ChangePlan(

@@ -1,10 +1,10 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.sharedcluster.StrategyInputs;
 import io.convoy.kafka.sharedcluster.StrategyInputs.MetadataMode;
 import io.convoy.kafka.sharedcluster.StrategyInputs.ReplicaCapacity;
-import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,11 @@ import java.util.Optional;
  * @param drawbacks the reasons against each strategy; an empty list for a strategy that would work
  * @param blockingReason the reason why even the proposed strategy does not meet the requirements; empty if it does
  */
-record StrategyChoice(String proposedStrategy, String rationale, Map<String, List<String>> drawbacks, Optional<String> blockingReason) {
+record StrategyChoice(
+        String proposedStrategy,
+        String rationale,
+        Map<String, List<String>> drawbacks,
+        Optional<String> blockingReason) {
 
     static StrategyChoice choose(StrategyInputs inputs) {
         Map<String, List<String>> drawbacks = Map.of(
@@ -76,7 +80,8 @@ record StrategyChoice(String proposedStrategy, String rationale, Map<String, Lis
                         + String.join("; ", drawbacks.get(MirrorMakerPlanBuilder.STRATEGY)) + "."));
     }
 
-    private static StrategyChoice suitableStrategy(String strategy, String rationale, Map<String, List<String>> drawbacks) {
+    private static StrategyChoice suitableStrategy(
+            String strategy, String rationale, Map<String, List<String>> drawbacks) {
         return new StrategyChoice(strategy, rationale, drawbacks, Optional.empty());
     }
 
@@ -89,7 +94,8 @@ record StrategyChoice(String proposedStrategy, String rationale, Map<String, Lis
                 ? ""
                 : "; new brokers must offer the listeners "
                         + String.join(", ", inputs.capacity().listeners());
-        return orderText + "; it stays one cluster all the time" + listenerText + describeMetadataImpact(inputs.metadata());
+        return orderText + "; it stays one cluster all the time" + listenerText
+                + describeMetadataImpact(inputs.metadata());
     }
 
     private static String describeMetadataImpact(MetadataMode metadata) {
@@ -105,22 +111,33 @@ record StrategyChoice(String proposedStrategy, String rationale, Map<String, Lis
         List<String> drawbacks = new ArrayList<>();
         ReplicaCapacity capacity = inputs.capacity();
         inputs.service().ifPresent(service -> drawbacks.add(service.describeJoinRestriction()));
-        addIf(drawbacks, !inputs.clients().clientsReachBoth().orElse(true), "clients cannot reach brokers on both sides");
+        addIf(
+                drawbacks,
+                !inputs.clients().clientsReachBoth().orElse(true),
+                "clients cannot reach brokers on both sides");
         addIf(
                 drawbacks,
                 capacity.newBrokers() < capacity.maxReplicationFactor(),
-                "topics have " + capacity.maxReplicationFactor() + " replicas, but there are only " + capacity.newBrokers()
-                        + " new brokers");
+                "topics have " + capacity.maxReplicationFactor() + " replicas, but there are only "
+                        + capacity.newBrokers() + " new brokers");
         addIf(
                 drawbacks,
                 capacity.newRacks() < capacity.requiredRacks(),
-                "replicas are spread over " + capacity.requiredRacks() + " racks, but the new brokers are in " + capacity.newRacks());
-        addIf(drawbacks, capacity.hasMixedRacks(), "some brokers have a rack and others none: set it on all or on none");
+                "replicas are spread over " + capacity.requiredRacks() + " racks, but the new brokers are in "
+                        + capacity.newRacks());
         addIf(
                 drawbacks,
-                inputs.metadata() == MetadataMode.STATIC_QUORUM && inputs.version().isBefore(4, 1),
+                capacity.hasMixedRacks(),
+                "some brokers have a rack and others none: set it on all or on none");
+        addIf(
+                drawbacks,
+                inputs.metadata() == MetadataMode.STATIC_QUORUM
+                        && inputs.version().isBefore(4, 1),
                 "the static quorum of " + inputs.version() + " cannot be changed: upgrade to 4.1 or later");
-        addIf(drawbacks, inputs.version().isBefore(2, 4), inputs.version() + " cannot reassign partitions through its API");
+        addIf(
+                drawbacks,
+                inputs.version().isBefore(2, 4),
+                inputs.version() + " cannot reassign partitions through its API");
         return drawbacks;
     }
 
@@ -136,7 +153,8 @@ record StrategyChoice(String proposedStrategy, String rationale, Map<String, Lis
         addIf(
                 drawbacks,
                 !inputs.statefulTopics().isEmpty(),
-                "the data of these topics would stay behind: " + MigrationBlocker.abbreviateList(inputs.statefulTopics()));
+                "the data of these topics would stay behind: "
+                        + MigrationBlocker.abbreviateList(inputs.statefulTopics()));
         return drawbacks;
     }
 

@@ -36,8 +36,8 @@ final class TwoClusterFindings {
                 .ifPresent(blocker -> collector.addFinding(
                         Severity.BLOCKER, "target nodes", blocker.reason() + ".", blocker.remedy() + "."));
         collector.findings.addAll(AccessFindings.of(migration.nodes()));
-        collector.findings.addAll(ManagedServiceFindings.forTwoClusters(
-                new ServiceIndicators(migration.nodes().cluster().labels(), migration.sourceState().map(SourceState::view), List.of())));
+        collector.findings.addAll(ManagedServiceFindings.forTwoClusters(new ServiceIndicators(
+                migration.nodes().cluster().labels(), migration.sourceState().map(SourceState::view), List.of())));
         migration.sourceState().ifPresentOrElse(collector::checkSource, collector::reportUnobservedSource);
         return collector.findings;
     }
@@ -64,7 +64,8 @@ final class TwoClusterFindings {
             addFinding(
                     Severity.BLOCKER,
                     "partitions",
-                    "Partitions without a leader, which no client can read: " + MigrationBlocker.abbreviateList(offlinePartitions) + ".",
+                    "Partitions without a leader, which no client can read: "
+                            + MigrationBlocker.abbreviateList(offlinePartitions) + ".",
                     "Start their brokers again first.");
         }
         findings.addAll(NewClusterFindings.of(migration));
@@ -122,8 +123,10 @@ final class TwoClusterFindings {
             addFinding(
                     Severity.WARNING,
                     "replication",
-                    migration.destination() + " has " + Plurals.format(brokerCount, "broker") + "; topics with more replicas get "
-                            + Plurals.format(brokerCount, "replica") + ", and min.insync.replicas is at most that number: "
+                    migration.destination() + " has " + Plurals.format(brokerCount, "broker")
+                            + "; topics with more replicas get "
+                            + Plurals.format(brokerCount, "replica")
+                            + ", and min.insync.replicas is at most that number: "
                             + MigrationBlocker.abbreviateList(reducedTopics)
                             + ".",
                     "Add brokers to the target if that is too few.");
@@ -138,8 +141,8 @@ final class TwoClusterFindings {
             addFinding(
                     Severity.WARNING,
                     "racks",
-                    "The source is in " + Plurals.format(sourceRackCount, "rack") + " and " + migration.destination() + " in " + targetRackCount
-                            + ".",
+                    "The source is in " + Plurals.format(sourceRackCount, "rack") + " and " + migration.destination()
+                            + " in " + targetRackCount + ".",
                     "Spread the target nodes over as many racks if the cluster must survive the loss of one.");
         }
     }

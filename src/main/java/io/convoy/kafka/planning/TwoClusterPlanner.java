@@ -12,7 +12,10 @@ import java.util.function.BiFunction;
  *
  * @param planBuilder builds the strategy's plan from the fleet name and the migration
  */
-record TwoClusterPlanner(PlanningSnapshotReader snapshotReader, String strategy, BiFunction<String, TwoClusterMigration, ChangePlan> planBuilder)
+record TwoClusterPlanner(
+        PlanningSnapshotReader snapshotReader,
+        String strategy,
+        BiFunction<String, TwoClusterMigration, ChangePlan> planBuilder)
         implements SnapshotPlanner {
 
     static TwoClusterPlanner forDrainOut(PlanningSnapshotReader snapshotReader) {

@@ -47,7 +47,8 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                 findings,
                 KafkaFacts.of(migration),
                 StepDraft.assignIds(steps));
-        return plan.withOverview(KafkaOverview.of(migration.nodes(), migration.sourceState().map(SourceState::view)));
+        return plan.withOverview(
+                KafkaOverview.of(migration.nodes(), migration.sourceState().map(SourceState::view)));
     }
 
     private String source() {
@@ -66,10 +67,13 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                         "Start " + Plurals.format(migration.numberedTargets().size(), "broker") + " of " + target()
                                 + " as a separate cluster",
                         step,
-                        DURATION_PER_NODE.multipliedBy(Math.max(1, migration.numberedTargets().size())))
+                        DURATION_PER_NODE.multipliedBy(
+                                Math.max(1, migration.numberedTargets().size())))
                 .withReason("Its own cluster id and controllers keep it separate from the source: neither"
                         + " can harm the other.")
-                .undoneBy(RetirementSteps.ofSecondCluster(step, migration.nodes().targetNodes()), "The new brokers are deleted.");
+                .undoneBy(
+                        RetirementSteps.ofSecondCluster(step, migration.nodes().targetNodes()),
+                        "The new brokers are deleted.");
     }
 
     StepDraft checkNewClusterStep() {
@@ -83,14 +87,16 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                                 migration.newBrokers(),
                                 Optional.of(NewClusterConfiguration.plannedDifferences(migration))),
                         DURATION_PER_NODE)
-                .withReason("Convoy must not mistake another cluster at these addresses for the new one, nor copy data to"
-                        + " brokers whose settings would lose it or open access to it.")
+                .withReason(
+                        "Convoy must not mistake another cluster at these addresses for the new one, nor copy data to"
+                                + " brokers whose settings would lose it or open access to it.")
                 .notUndone("This step changes nothing.");
     }
 
     /** Returns how long a cluster must receive no records before its producers count as gone. */
     Duration quietTime() {
-        return migration.nodes()
+        return migration
+                .nodes()
                 .cluster()
                 .target()
                 .map(MigrationTarget::clients)
@@ -125,7 +131,8 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                         new CopyAccess(source(), target()),
                         CHECK_DURATION)
                 .withTimeLimit(OPERATOR_TIMEOUT)
-                .withReason("Clients would be refused in " + target() + ", or could do there what they may not do here.")
+                .withReason(
+                        "Clients would be refused in " + target() + ", or could do there what they may not do here.")
                 .notUndone("They belong to " + target() + " and go with its brokers.");
     }
 
@@ -144,7 +151,8 @@ record TwoClusterSteps(TwoClusterMigration migration) {
      * a gate for the operator.
      */
     Step producerSwitchAction(String from, String to) {
-        return migration.nodes()
+        return migration
+                .nodes()
                 .cluster()
                 .target()
                 .flatMap(target -> target.cutover())

@@ -17,7 +17,8 @@ import java.util.List;
 record CopyForecast(ByteSize data, int replicas, ByteSize minBytes, ByteSize crossSiteBytes, ByteSize localBytes) {
 
     static CopyForecast of(List<PartitionDemand> partitions, List<PartitionTransition> transitions) {
-        long minimum = partitions.stream().mapToLong(CopyForecast::minBytesToCopy).sum();
+        long minimum =
+                partitions.stream().mapToLong(CopyForecast::minBytesToCopy).sum();
         long data = 0;
         int replicas = 0;
         long crossSite = 0;

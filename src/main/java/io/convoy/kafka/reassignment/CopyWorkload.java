@@ -31,10 +31,12 @@ public record CopyWorkload(long crossSiteBytes, long localBytes, long leaderChan
                 sent.merge(transition.sender(), size, Long::sum);
                 received.merge(broker, size, Long::sum);
             });
-            transition.missingReplicas().stream().filter(broker -> !crossSiteReceivers.contains(broker)).forEach(broker -> {
-                sentLocally.merge(transition.targetLeader(), size, Long::sum);
-                receivedLocally.merge(broker, size, Long::sum);
-            });
+            transition.missingReplicas().stream()
+                    .filter(broker -> !crossSiteReceivers.contains(broker))
+                    .forEach(broker -> {
+                        sentLocally.merge(transition.targetLeader(), size, Long::sum);
+                        receivedLocally.merge(broker, size, Long::sum);
+                    });
         }
         return new CopyWorkload(
                 Math.max(maxOf(sent.values()), maxOf(received.values())),
@@ -47,6 +49,7 @@ public record CopyWorkload(long crossSiteBytes, long localBytes, long leaderChan
     }
 
     public Duration durationAt(CopyRates rates) {
-        return Duration.ofSeconds(Math.max(leaderChanges, Math.max(crossSiteBytes / rates.crossSiteRate(), localBytes / rates.localRate())));
+        return Duration.ofSeconds(Math.max(
+                leaderChanges, Math.max(crossSiteBytes / rates.crossSiteRate(), localBytes / rates.localRate())));
     }
 }

@@ -67,7 +67,8 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
                 .toList();
     }
 
-    private void addBlockerIfAny(List<MigrationBlocker> blockers, Predicate<PartitionState> isUnhealthy, String reason, String remedy) {
+    private void addBlockerIfAny(
+            List<MigrationBlocker> blockers, Predicate<PartitionState> isUnhealthy, String reason, String remedy) {
         List<PartitionId> unhealthy = request.partitions().stream()
                 .filter(isUnhealthy)
                 .map(PartitionState::id)
@@ -102,7 +103,9 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
         return partition.replicas().isBeingReassigned()
                 && !partition.waitsForLostBroker()
                 && !request.decision().explainsReassignment(partition)
-                && !request.decision().withoutBrokers(request.sides().lostBrokers()).explainsReassignment(partition);
+                && !request.decision()
+                        .withoutBrokers(request.sides().lostBrokers())
+                        .explainsReassignment(partition);
     }
 
     private boolean isOnUnknownBroker(PartitionState partition) {

@@ -42,7 +42,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     /** Returns whether the cluster is already executing the next phase. */
     boolean isInProgress() {
         return !current.waitsForLostBroker()
-                && nextPhase().map(phase -> switch (phase) {
+                && nextPhase()
+                        .map(phase -> switch (phase) {
                             case ADD -> replicas().isMovingTo(replicasAfterAdd());
                             case ELECT -> replicas().isBeingReassigned();
                             case FINISH -> replicas().isMovingTo(target);
@@ -58,7 +59,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     /** Returns the brokers that receive a replica or the leadership in this phase. */
     List<BrokerId> receiversIn(ReassignmentOperation.Phase phase) {
         return switch (phase) {
-            case ADD -> firstReplicas().stream().filter(missingReplicas()::contains).toList();
+            case ADD ->
+                firstReplicas().stream().filter(missingReplicas()::contains).toList();
             case ELECT -> List.of(targetLeader());
             case FINISH -> missingReplicas();
         };
@@ -84,7 +86,9 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
      */
     List<BrokerId> replicasAfterAdd() {
         List<BrokerId> brokers = new ArrayList<>(firstReplicas());
-        replicas().existing().stream().filter(broker -> !brokers.contains(broker)).forEach(brokers::add);
+        replicas().existing().stream()
+                .filter(broker -> !brokers.contains(broker))
+                .forEach(brokers::add);
         return brokers;
     }
 
@@ -107,7 +111,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
         if (replicas().leader().map(target::contains).orElse(false)) {
             return 0;
         }
-        return (int) firstReplicas().stream().filter(missingReplicas()::contains).count();
+        return (int)
+                firstReplicas().stream().filter(missingReplicas()::contains).count();
     }
 
     /**
@@ -120,8 +125,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     }
 
     private boolean needsAdd() {
-        boolean isLeaderInPlace =
-                replicas().isLedBy(targetLeader()) || replicas().assigned().get(0).equals(targetLeader());
+        boolean isLeaderInPlace = replicas().isLedBy(targetLeader())
+                || replicas().assigned().get(0).equals(targetLeader());
         return !isLeaderInPlace || !replicas().inSync().containsAll(firstReplicas());
     }
 

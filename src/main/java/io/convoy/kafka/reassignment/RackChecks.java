@@ -40,7 +40,8 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
         return brokersWithoutRack.isEmpty() || brokersWithoutRack.size() == brokers.size()
                 ? List.of()
                 : List.of(new MigrationBlocker(
-                        "Some brokers have a rack and others have none: " + MigrationBlocker.abbreviateList(brokersWithoutRack),
+                        "Some brokers have a rack and others have none: "
+                                + MigrationBlocker.abbreviateList(brokersWithoutRack),
                         "Set broker.rack on all brokers or on none; a mixed cluster cannot create topics, and Convoy"
                                 + " cannot place replicas safely in it"));
     }
@@ -49,8 +50,8 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
         int available = sides.destinations().size();
         return describeTopicsAbove(partitions, PartitionDemand::replicationFactor, available)
                 .map(topics -> new MigrationBlocker(
-                        "The destination has " + Plurals.format(available, "broker") + ", too few for the replication factor of "
-                                + topics,
+                        "The destination has " + Plurals.format(available, "broker")
+                                + ", too few for the replication factor of " + topics,
                         "Add brokers to the destination, or lower the replication factor before the move"))
                 .stream()
                 .toList();
@@ -60,8 +61,8 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
         int available = countRacks(sides.destinations().stream().map(Broker::id).toList());
         return describeTopicsAbove(partitions, this::countCurrentRacks, available)
                 .map(topics -> new MigrationBlocker(
-                        "The destination has " + Plurals.format(available, "rack") + ", and the replicas of these are in more: "
-                                + topics,
+                        "The destination has " + Plurals.format(available, "rack")
+                                + ", and the replicas of these are in more: " + topics,
                         "Add brokers in further racks to the destination, or lower the replication factor before"))
                 .stream()
                 .toList();
@@ -76,7 +77,8 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
         Map<String, Integer> topics = new TreeMap<>();
         partitions.stream()
                 .filter(demand -> !demand.isDecided() && requirement.applyAsInt(demand) > available)
-                .forEach(demand -> topics.merge(demand.state().id().topic(), requirement.applyAsInt(demand), Math::max));
+                .forEach(
+                        demand -> topics.merge(demand.state().id().topic(), requirement.applyAsInt(demand), Math::max));
         List<String> descriptions = topics.entrySet().stream()
                 .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
                 .toList();

@@ -15,7 +15,10 @@ import java.util.List;
  * @param balance how evenly the target loads the destination
  */
 public record ReassignmentPlan(
-        AssignmentDecision decision, List<PartitionTransition> pending, CopyForecast forecast, PlacementBalance balance) {
+        AssignmentDecision decision,
+        List<PartitionTransition> pending,
+        CopyForecast forecast,
+        PlacementBalance balance) {
 
     public ReassignmentPlan {
         pending = List.copyOf(pending);

@@ -38,7 +38,8 @@ public final class ReassignmentPlanner {
     private ReassignmentPlanner() {}
 
     public static ReassignmentResult plan(ReassignmentRequest request) {
-        List<PartitionDemand> partitions = PartitionDemand.forPartitions(request.partitions(), request.decision(), request.sides());
+        List<PartitionDemand> partitions =
+                PartitionDemand.forPartitions(request.partitions(), request.decision(), request.sides());
         List<MigrationBlocker> blockers = new ArrayList<>(new PartitionHealthChecks(request).findBlockers());
         blockers.addAll(new RackChecks(request.sides()).findBlockers(partitions));
         return blockers.isEmpty() ? planPlacement(request, partitions) : new Refused(blockers);
@@ -64,19 +65,22 @@ public final class ReassignmentPlanner {
      * Returns the pending partitions with the priority topic first and then by descending size, so that no large
      * partition is left for the end. The scheduler handles internal topics separately.
      */
-    private static List<PartitionTransition> sortPending(List<PartitionTransition> transitions, ReassignmentOptions options) {
+    private static List<PartitionTransition> sortPending(
+            List<PartitionTransition> transitions, ReassignmentOptions options) {
         return transitions.stream()
                 .filter(transition -> transition.nextPhase().isPresent())
-                .sorted(Comparator.<PartitionTransition, Boolean>comparing(transition ->
-                                !options.priorityTopic().equals(Optional.of(transition.id().topic())))
+                .sorted(Comparator.<PartitionTransition, Boolean>comparing(transition -> !options.priorityTopic()
+                                .equals(Optional.of(transition.id().topic())))
                         .thenComparing(transition -> transition.current().size(), Comparator.reverseOrder())
                         .thenComparing(PartitionTransition::id))
                 .toList();
     }
 
-    private static PartitionTransition toTransition(PartitionDemand demand, TargetPlacement target, ReassignmentOptions options) {
+    private static PartitionTransition toTransition(
+            PartitionDemand demand, TargetPlacement target, ReassignmentOptions options) {
         PartitionState state = demand.state();
-        return new PartitionTransition(state, target.assignment().findReplicas(state.id()).orElseThrow(), options.copyMode());
+        return new PartitionTransition(
+                state, target.assignment().findReplicas(state.id()).orElseThrow(), options.copyMode());
     }
 
     /** Returns the replicas that each partition had when it was first planned. */

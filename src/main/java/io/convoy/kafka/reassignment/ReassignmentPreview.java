@@ -2,10 +2,10 @@ package io.convoy.kafka.reassignment;
 
 import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.ObservedBrokers;
 import io.convoy.kafka.model.Disk;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.ObservedBrokers;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
@@ -26,7 +26,11 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
      * @param source the ids of the brokers that are to be emptied
      */
     public static ReassignmentPreview of(
-            KafkaView view, List<Integer> source, List<PlannedBroker> destination, CrossSiteCopyMode copyMode, Traffic traffic) {
+            KafkaView view,
+            List<Integer> source,
+            List<PlannedBroker> destination,
+            CrossSiteCopyMode copyMode,
+            Traffic traffic) {
         SourceAndDestination sides = new SourceAndDestination(
                 ObservedBrokers.fromIds(source, view),
                 destination.stream().map(planned -> toBroker(planned, view)).toList());
@@ -47,7 +51,8 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
 
     /** Returns the reasons why the reassignment is currently impossible. */
     public List<MigrationBlocker> findBlockers() {
-        List<MigrationBlocker> blockers = new ArrayList<>(result().match(plan -> List.of(), planBlockers -> planBlockers));
+        List<MigrationBlocker> blockers =
+                new ArrayList<>(result().match(plan -> List.of(), planBlockers -> planBlockers));
         List<String> offlineDirectories = view.disks().stream()
                 .filter(disk -> disk.failure().isPresent())
                 .map(Disk::toString)

@@ -43,7 +43,12 @@ public record ReassignmentRequest(
     /** Returns the same request for only these partitions, in their current state. */
     public ReassignmentRequest withPartitions(List<PartitionState> currentPartitions) {
         return new ReassignmentRequest(
-                currentPartitions.stream().map(partition -> partition.withoutBrokers(sides.lostBrokers())).toList(), sides, decision, options);
+                currentPartitions.stream()
+                        .map(partition -> partition.withoutBrokers(sides.lostBrokers()))
+                        .toList(),
+                sides,
+                decision,
+                options);
     }
 
     /**

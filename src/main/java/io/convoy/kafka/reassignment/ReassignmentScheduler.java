@@ -51,7 +51,9 @@ public final class ReassignmentScheduler {
             } else if (transition.id().isInternal()) {
                 queuedInternal.add(transition);
             } else {
-                queuesBySender.computeIfAbsent(transition.sender(), ignored -> new SenderQueue()).add(transition);
+                queuesBySender
+                        .computeIfAbsent(transition.sender(), ignored -> new SenderQueue())
+                        .add(transition);
             }
         }
     }
@@ -81,7 +83,9 @@ public final class ReassignmentScheduler {
         return Stream.concat(started.values().stream(), queuedInternal.stream())
                         .mapToLong(PartitionTransition::remainingBytes)
                         .sum()
-                + queuesBySender.values().stream().mapToLong(SenderQueue::remainingBytes).sum();
+                + queuesBySender.values().stream()
+                        .mapToLong(SenderQueue::remainingBytes)
+                        .sum();
     }
 
     public boolean isComplete() {
@@ -124,7 +128,8 @@ public final class ReassignmentScheduler {
     private void startQueued(SlotAllocation slots) {
         queuesBySender.values().removeIf(SenderQueue::isEmpty);
         List<Map.Entry<BrokerId, SenderQueue>> senderQueues = queuesBySender.entrySet().stream()
-                .sorted(Comparator.comparingLong(senderQueue -> -senderQueue.getValue().bytes()))
+                .sorted(Comparator.comparingLong(
+                        senderQueue -> -senderQueue.getValue().bytes()))
                 .toList();
         for (int pass = 0; pass < slots.limits.copies(); pass++) {
             for (Map.Entry<BrokerId, SenderQueue> senderQueue : senderQueues) {
@@ -133,7 +138,9 @@ public final class ReassignmentScheduler {
                 }
             }
         }
-        if (senderQueues.isEmpty() && !queuedInternal.isEmpty() && slots.hasFreeSlots(queuedInternal.get(0), Phase.ADD)) {
+        if (senderQueues.isEmpty()
+                && !queuedInternal.isEmpty()
+                && slots.hasFreeSlots(queuedInternal.get(0), Phase.ADD)) {
             startTransition(queuedInternal.remove(0), slots);
         }
     }
@@ -153,7 +160,8 @@ public final class ReassignmentScheduler {
         private record QueuedTransition(int position, PartitionTransition transition) {}
 
         void add(PartitionTransition transition) {
-            queuesByReceivers.computeIfAbsent(transition.receiversIn(Phase.ADD), ignored -> new ArrayDeque<>())
+            queuesByReceivers
+                    .computeIfAbsent(transition.receiversIn(Phase.ADD), ignored -> new ArrayDeque<>())
                     .add(new QueuedTransition(size, transition));
             size++;
             bytes += transition.current().size().bytes();
@@ -268,7 +276,8 @@ public final class ReassignmentScheduler {
          * at index 1.
          */
         private int[] slotCounts(Phase phase, BrokerId broker) {
-            return usedSlots.computeIfAbsent(phase, ignored -> new HashMap<>())
+            return usedSlots
+                    .computeIfAbsent(phase, ignored -> new HashMap<>())
                     .computeIfAbsent(broker, ignored -> new int[2]);
         }
 

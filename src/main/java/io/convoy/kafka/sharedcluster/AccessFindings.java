@@ -22,7 +22,8 @@ public final class AccessFindings {
         return new Finding(
                 Severity.BLOCKER,
                 "cluster",
-                accessFailure.map(reason -> "Convoy could not observe the cluster. " + reason + ".")
+                accessFailure
+                        .map(reason -> "Convoy could not observe the cluster. " + reason + ".")
                         .orElse("Convoy could not observe the cluster."),
                 "Check that Convoy can reach access.contactPoints, that they use "
                         + securityOf(nodes).protocol()
@@ -30,13 +31,15 @@ public final class AccessFindings {
     }
 
     public static List<Finding> of(MigrationNodes nodes) {
-        boolean hasUnusedCredentials = nodes.cluster().access().flatMap(Access::credentials).isPresent()
-                && !securityOf(nodes).protocol().usesSasl();
+        boolean hasUnusedCredentials =
+                nodes.cluster().access().flatMap(Access::credentials).isPresent()
+                        && !securityOf(nodes).protocol().usesSasl();
         return hasUnusedCredentials
                 ? List.of(new Finding(
                         Severity.WARNING,
                         "access",
-                        "access.credentials name a user, but " + securityOf(nodes).protocol() + " has no login.",
+                        "access.credentials name a user, but "
+                                + securityOf(nodes).protocol() + " has no login.",
                         "Set access.securityProtocol to SASL_SSL or SASL_PLAINTEXT and set access.saslMechanism, or"
                                 + " remove the credentials."))
                 : List.of();

@@ -40,8 +40,9 @@ record ControllerSteps(SharedClusterMigration migration, VoterChange voterChange
                         "Upgrade the quorum to a dynamic one",
                         new UpgradeQuorum(),
                         DURATION_PER_NODE)
-                .withReason("Its voters are set in controller.quorum.voters, and new controllers cannot register with such"
-                        + " a quorum. It is upgraded while it runs, without a restart.")
+                .withReason(
+                        "Its voters are set in controller.quorum.voters, and new controllers cannot register with such"
+                                + " a quorum. It is upgraded while it runs, without a restart.")
                 .notUndone(
                         "Kafka cannot undo this. A dynamic quorum whose voters do not change behaves like a static one.");
     }
@@ -57,7 +58,8 @@ record ControllerSteps(SharedClusterMigration migration, VoterChange voterChange
 
     private StepDraft provisionStep(List<PlannedNode> nodes) {
         ProvisionNodes step = JoiningBrokerSettings.buildTemplate(migration)
-                .provisionControllers(target(), VersionChange.of(migration.nodes().cluster()).target(), nodes);
+                .provisionControllers(
+                        target(), VersionChange.of(migration.nodes().cluster()).target(), nodes);
         return StepDraft.of(
                         "provision",
                         "provision-controllers-" + target(),
@@ -66,22 +68,27 @@ record ControllerSteps(SharedClusterMigration migration, VoterChange voterChange
                         DURATION_PER_NODE.multipliedBy(nodes.size()))
                 .withReason(
                         "They follow the quorum and have no vote yet. The inventory names them apart from the brokers.")
-                .undoneBy(RetirementSteps.undoProvisioning(step), "The new controllers are deleted; they have no vote any more.");
+                .undoneBy(
+                        RetirementSteps.undoProvisioning(step),
+                        "The new controllers are deleted; they have no vote any more.");
     }
 
     StepDraft addVotersStep() {
-        Optional<List<PlannedNode>> dedicatedControllers = Optional.of(voterChange.newDedicatedControllers()).filter(nodes -> !nodes.isEmpty());
+        Optional<List<PlannedNode>> dedicatedControllers =
+                Optional.of(voterChange.newDedicatedControllers()).filter(nodes -> !nodes.isEmpty());
         return StepDraft.of(
                         "controllers",
                         "share-votes",
                         "Add the controllers of " + target() + " as voters",
                         new MoveControllers(voterChange.allVoterIds(), dedicatedControllers),
                         DURATION_PER_NODE)
-                .withReason("One voter at a time, so that two separate majorities can never form. The old controllers keep"
-                        + " their votes while the old brokers run, because these find the active"
-                        + " controller only through them.")
+                .withReason(
+                        "One voter at a time, so that two separate majorities can never form. The old controllers keep"
+                                + " their votes while the old brokers run, because these find the active"
+                                + " controller only through them.")
                 .undoneBy(
-                        new MoveControllers(voterChange.oldVoterIds()), "The new controllers lose their votes, one at a time.");
+                        new MoveControllers(voterChange.oldVoterIds()),
+                        "The new controllers lose their votes, one at a time.");
     }
 
     /**

@@ -25,7 +25,9 @@ final class CutoverSteps {
     private CutoverSteps() {}
 
     static List<StepDraft> of(SharedClusterMigration migration) {
-        return hasJmx(migration) ? List.of(enableRequestCountersStep(), cutoverStep(migration)) : List.of(cutoverStep(migration));
+        return hasJmx(migration)
+                ? List.of(enableRequestCountersStep(), cutoverStep(migration))
+                : List.of(cutoverStep(migration));
     }
 
     /**
@@ -47,15 +49,17 @@ final class CutoverSteps {
                         "Make brokers count requests per client id",
                         new NameClients(true),
                         QUOTA_STEP_DURATION)
-                .withReason("Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so"
-                        + " high that it is never reached. It limits no client.")
+                .withReason(
+                        "Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so"
+                                + " high that it is never reached. It limits no client.")
                 .undoneBy(new NameClients(false), "The quota is removed.");
     }
 
     private static StepDraft cutoverStep(SharedClusterMigration migration) {
         String source = migration.nodes().source().name();
         String target = migration.nodes().destination().name();
-        Duration quietTime = migration.nodes()
+        Duration quietTime = migration
+                .nodes()
                 .cluster()
                 .target()
                 .map(MigrationTarget::clients)
@@ -82,7 +86,11 @@ final class CutoverSteps {
 
     private static StepDraft removeQuotaStep() {
         return StepDraft.of(
-                        "retirement", "forget-clients", "Remove Convoy's client quota", new NameClients(false), QUOTA_STEP_DURATION)
+                        "retirement",
+                        "forget-clients",
+                        "Remove Convoy's client quota",
+                        new NameClients(false),
+                        QUOTA_STEP_DURATION)
                 .withReason("It was needed only to see the clients of the old brokers.")
                 .notUndone("The point of no return has been passed.");
     }

@@ -48,25 +48,30 @@ final class EnsembleFindings {
      */
     private static Optional<Finding> checkSameEnsemble(SharedClusterMigration migration, ZooKeeperMigration zooKeeper) {
         List<String> mismatches = migration.observed().stream()
-                .flatMap(view -> zooKeeper.ensemble().registrations().stream().flatMap(registration -> describeMismatch(view, registration).stream()))
+                .flatMap(view -> zooKeeper.ensemble().registrations().stream()
+                        .flatMap(registration -> describeMismatch(view, registration).stream()))
                 .toList();
         if (mismatches.isEmpty()) {
             return Optional.empty();
         }
-        String connect = Optional.ofNullable(migration.sourceConfiguration().settings().get(ZOOKEEPER_CONNECT))
+        String connect = Optional.ofNullable(
+                        migration.sourceConfiguration().settings().get(ZOOKEEPER_CONNECT))
                 .map(value -> " (" + value + ")")
                 .orElse("");
         return Optional.of(toBlocker(
-                "metadata.servers and metadata.chroot do not match the brokers' " + ZOOKEEPER_CONNECT + connect + ". Under "
-                        + zooKeeper.chroot() + ", " + String.join("; ", mismatches) + ".",
-                "Set them to the servers and the path of " + ZOOKEEPER_CONNECT + ". New brokers would otherwise get other"
-                        + " metadata than the old ones."));
+                "metadata.servers and metadata.chroot do not match the brokers' " + ZOOKEEPER_CONNECT + connect
+                        + ". Under " + zooKeeper.chroot() + ", " + String.join("; ", mismatches) + ".",
+                "Set them to the servers and the path of " + ZOOKEEPER_CONNECT
+                        + ". New brokers would otherwise get other" + " metadata than the old ones."));
     }
 
     private static Optional<String> describeMismatch(KafkaView view, EnsembleView.Registration registration) {
         if (!registration.clusterId().equals(Optional.of(view.clusterId()))) {
             return Optional.of(registration.server() + " holds "
-                    + registration.clusterId().map(id -> "another cluster, " + id).orElse("no Kafka cluster"));
+                    + registration
+                            .clusterId()
+                            .map(id -> "another cluster, " + id)
+                            .orElse("no Kafka cluster"));
         }
         List<Integer> unregisteredBrokers = view.brokers().stream()
                 .map(broker -> broker.id().value())
@@ -74,15 +79,16 @@ final class EnsembleFindings {
                 .toList();
         return unregisteredBrokers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(registration.server() + " holds a copy in which the running brokers " + unregisteredBrokers
-                        + " are not registered");
+                : Optional.of(registration.server() + " holds a copy in which the running brokers "
+                        + unregisteredBrokers + " are not registered");
     }
 
     private static Optional<Finding> checkMemberAddresses(ZooKeeperMigration zooKeeper) {
         EnsembleConfig config = zooKeeper.ensemble().config();
         boolean areTargetsRemote = zooKeeper.targets().stream().anyMatch(target -> !isLoopback(target.host()));
         List<String> unreachable = config.servers().keySet().stream()
-                .filter(id -> config.wildcardServerIds().contains(id) || (areTargetsRemote && isLoopback(config.hostOf(id))))
+                .filter(id ->
+                        config.wildcardServerIds().contains(id) || (areTargetsRemote && isLoopback(config.hostOf(id))))
                 .map(id -> "server." + id + " as " + config.hostOf(id))
                 .toList();
         return unreachable.isEmpty()

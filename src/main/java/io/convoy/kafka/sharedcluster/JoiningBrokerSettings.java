@@ -40,7 +40,8 @@ final class JoiningBrokerSettings {
                         migration.nodes().destination().name(),
                         VersionChange.of(migration.nodes().cluster()).target(),
                         migration.numberedTargets(),
-                        migration.quorum()
+                        migration
+                                .quorum()
                                 .map(quorum -> new VoterChange(migration, quorum).newVoters())
                                 .orElse(List.of()),
                         migration.hasRacks());
@@ -49,7 +50,9 @@ final class JoiningBrokerSettings {
     static BrokerTemplate buildTemplate(SharedClusterMigration migration) {
         Cluster cluster = migration.nodes().cluster();
         Map<String, String> settings = InheritedSettings.forSameCluster(
-                migration.sourceConfiguration(), VersionChange.of(cluster), migration.zookeeper().isPresent());
+                migration.sourceConfiguration(),
+                VersionChange.of(cluster),
+                migration.zookeeper().isPresent());
         // A follower waits this long after a leader change, and producers wait with it. Kafka's default is one second.
         settings.put("replica.fetch.backoff.ms", Integer.toString(BACKOFF_MILLIS));
         settings.put("replica.fetch.wait.max.ms", Integer.toString(FETCH_WAIT_MILLIS));
@@ -58,17 +61,22 @@ final class JoiningBrokerSettings {
             settings.put("zookeeper.connect", zooKeeper.connectString());
             settings.put(SESSION_TIMEOUT_KEY, chooseSessionTimeout(migration.sourceConfiguration()));
         });
-        List<Listener> quorumListeners = migration.quorum()
+        List<Listener> quorumListeners = migration
+                .quorum()
                 .map(quorum -> findQuorumListeners(migration.sourceConfiguration(), quorum))
                 .orElse(List.of());
         migration.quorum().ifPresent(quorum -> {
             migration.observed().ifPresent(view -> settings.put("cluster.id", view.clusterId()));
             settings.put(
                     BOOTSTRAP_CONTROLLERS,
-                    buildBootstrapControllers(migration, quorum, quorumListeners.get(0).port()));
+                    buildBootstrapControllers(
+                            migration, quorum, quorumListeners.get(0).port()));
         });
         return new BrokerTemplate(
-                migration.sourceConfiguration(), settings, Provisioning.of(cluster).serverSettings(), quorumListeners);
+                migration.sourceConfiguration(),
+                settings,
+                Provisioning.of(cluster).serverSettings(),
+                quorumListeners);
     }
 
     /**
@@ -76,8 +84,8 @@ final class JoiningBrokerSettings {
      * forked.
      */
     private static String chooseSessionTimeout(BrokerConfiguration source) {
-        return Integer.toString(
-                Math.max(source.find(SESSION_TIMEOUT_KEY).map(Integer::parseInt).orElse(0), MIN_SESSION_TIMEOUT_MILLIS));
+        return Integer.toString(Math.max(
+                source.find(SESSION_TIMEOUT_KEY).map(Integer::parseInt).orElse(0), MIN_SESSION_TIMEOUT_MILLIS));
     }
 
     /** Returns the listeners of the old controllers. Brokers connect to the first one. */
@@ -113,7 +121,8 @@ final class JoiningBrokerSettings {
      */
     private static String buildBootstrapControllers(SharedClusterMigration migration, Quorum quorum, int port) {
         MigrationNodes nodes = migration.nodes();
-        List<PlannedNode> oldVoters = nodes.sourceControllers().isEmpty() ? nodes.sourceNodes() : nodes.sourceControllers();
+        List<PlannedNode> oldVoters =
+                nodes.sourceControllers().isEmpty() ? nodes.sourceNodes() : nodes.sourceControllers();
         return Stream.concat(oldVoters.stream(), new VoterChange(migration, quorum).newVoters().stream())
                 .flatMap(node -> node.address().stream())
                 .map(address -> new Endpoint(address, port).toString())

@@ -1,7 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
-import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.BrokerSettingsFindings;
+import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.VersionChange;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.plan.model.Finding;
@@ -27,7 +27,8 @@ final class JoiningFindings {
         checkInventoryVersion(migration).ifPresent(findings::add);
         findings.addAll(checkListeners(migration, template));
         findings.addAll(checkClusterWideSettings(template));
-        if (migration.quorum().isEmpty() && "".equals(migration.sourceConfiguration().settings().get("broker.rack"))) {
+        if (migration.quorum().isEmpty()
+                && "".equals(migration.sourceConfiguration().settings().get("broker.rack"))) {
             findings.add(new Finding(
                     Severity.BLOCKER,
                     "racks",
@@ -74,7 +75,8 @@ final class JoiningFindings {
      */
     private static Optional<Finding> checkInventoryVersion(SharedClusterMigration migration) {
         String inventoryVersion = migration.nodes().cluster().version();
-        return migration.sourceConfiguration()
+        return migration
+                .sourceConfiguration()
                 .runtime()
                 .release()
                 .filter(release -> new VersionChange(inventoryVersion, release).isChange())
@@ -103,8 +105,8 @@ final class JoiningFindings {
             findings.add(new Finding(
                     Severity.BLOCKER,
                     SETTINGS_SUBJECT,
-                    "The new brokers would use " + newBroker.interBrokerListener() + " between brokers, but the old ones use "
-                            + oldBroker.interBrokerListener() + ".",
+                    "The new brokers would use " + newBroker.interBrokerListener()
+                            + " between brokers, but the old ones use " + oldBroker.interBrokerListener() + ".",
                     "Keep the listener between brokers, and change it after the move."));
         }
         int port = migration.nodes().clientPort();

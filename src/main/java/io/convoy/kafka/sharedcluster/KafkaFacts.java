@@ -28,21 +28,27 @@ public final class KafkaFacts {
             facts.add(new Fact(
                     "target." + node.name(), node.rack() + " " + node.address().orElse("anywhere"), Weight.BINDING));
         }
-        migration.nodes()
+        migration
+                .nodes()
                 .targetControllers()
                 .forEach(node -> facts.add(new Fact(
                         "target.controller." + node.name(), node.address().orElse("anywhere"), Weight.BINDING)));
-        migration.nodes()
+        migration
+                .nodes()
                 .sourceControllers()
                 .forEach(node -> facts.add(
                         new Fact("controller." + node.name(), node.address().orElse("unknown"), Weight.BINDING)));
-        migration.throttle()
+        migration
+                .throttle()
                 .ifPresent(rate ->
                         facts.add(new Fact("target.throttle", new ByteSize(rate) + " a second", Weight.BINDING)));
         migration.canaryTopic().ifPresent(topic -> facts.add(new Fact("target.canaryTopic", topic, Weight.BINDING)));
-        migration.sourceBrokers()
-                .forEach(broker -> facts.add(
-                        new Fact(BROKER_PREFIX + broker.id(), broker.node() + " " + describeRack(broker.rack()), Weight.BINDING)));
+        migration
+                .sourceBrokers()
+                .forEach(broker -> facts.add(new Fact(
+                        BROKER_PREFIX + broker.id(),
+                        broker.node() + " " + describeRack(broker.rack()),
+                        Weight.BINDING)));
         migration.observed().ifPresent(view -> {
             facts.add(new Fact("cluster.id", view.clusterId(), Weight.BINDING));
             facts.add(new Fact("metadata", migration.quorum().isPresent() ? "kraft" : "zookeeper", Weight.BINDING));
@@ -54,7 +60,8 @@ public final class KafkaFacts {
                     "zookeeper.votes",
                     zooKeeper.promotion().isPossible() ? "handed over" : "not handed over",
                     Weight.BINDING));
-            zooKeeper.ensemble()
+            zooKeeper
+                    .ensemble()
                     .config()
                     .toSettings()
                     .forEach((key, value) -> facts.add(new Fact("zookeeper." + key, value, Weight.BINDING)));
@@ -99,11 +106,13 @@ public final class KafkaFacts {
             facts.add(new Fact(
                     "target." + node.name(), node.rack() + " " + node.address().orElse("anywhere"), Weight.BINDING));
         }
-        migration.mirrorWorkers()
+        migration
+                .mirrorWorkers()
                 .ifPresent(workers -> facts.add(new Fact("target.mirrorWorkers", workers.toString(), Weight.BINDING)));
         migration.sourceState().ifPresent(sourceState -> {
             facts.add(new Fact("cluster.id", sourceState.view().clusterId(), Weight.BINDING));
-            facts.add(new Fact("brokers", String.valueOf(sourceState.view().brokers().size()), Weight.INFORMATIVE));
+            facts.add(new Fact(
+                    "brokers", String.valueOf(sourceState.view().brokers().size()), Weight.INFORMATIVE));
         });
         return facts;
     }

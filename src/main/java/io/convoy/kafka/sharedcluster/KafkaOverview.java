@@ -23,6 +23,8 @@ public final class KafkaOverview {
                 .map(smallest -> Map.of(nodes.source().name(), smallest))
                 .orElse(Map.of());
         return Overview.of(
-                nodes.cluster(), freeSpace, state.map(KafkaView::replicatedSizeByTopic).orElse(Map.of()));
+                nodes.cluster(),
+                freeSpace,
+                state.map(KafkaView::replicatedSizeByTopic).orElse(Map.of()));
     }
 }

@@ -25,7 +25,8 @@ final class LeaderFindings {
                         Severity.NOTE,
                         "leaders",
                         "The active controller elects preferred leaders by itself every "
-                                + settings.getOrDefault(CHECK_INTERVAL_KEY, "300") + " s, up to 1000 at once (" + AUTO_REBALANCE_KEY
+                                + settings.getOrDefault(CHECK_INTERVAL_KEY, "300") + " s, up to 1000 at once ("
+                                + AUTO_REBALANCE_KEY
                                 + "). While partitions move, it may elect leaders on new brokers before Convoy does so"
                                 + " one by one, and many producers wait at the same time.",
                         "To avoid this, set " + AUTO_REBALANCE_KEY

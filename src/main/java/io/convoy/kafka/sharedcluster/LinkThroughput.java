@@ -41,7 +41,8 @@ record LinkThroughput(SharedClusterMigration migration) {
     }
 
     private long sendBufferBytes() {
-        long configured = Long.parseLong(migration.sourceConfiguration()
+        long configured = Long.parseLong(migration
+                .sourceConfiguration()
                 .settings()
                 .getOrDefault(SEND_BUFFER_KEY, DEFAULT_SEND_BUFFER)
                 .strip());
@@ -53,7 +54,9 @@ record LinkThroughput(SharedClusterMigration migration) {
      * copies at a time.
      */
     private long rateForBuffer(long bufferBytes) {
-        return findLongRoundTrip().map(roundTrip -> SharedClusterPlanBuilder.COPIES_PER_BROKER * bufferBytes * 1_000_000_000L / roundTrip.toNanos())
+        return findLongRoundTrip()
+                .map(roundTrip ->
+                        SharedClusterPlanBuilder.COPIES_PER_BROKER * bufferBytes * 1_000_000_000L / roundTrip.toNanos())
                 .orElse(Long.MAX_VALUE);
     }
 
@@ -71,9 +74,13 @@ record LinkThroughput(SharedClusterMigration migration) {
             settings.put("replica.socket.receive.buffer.bytes", OS_DEFAULT);
             settings.put("socket.receive.buffer.bytes", OS_DEFAULT);
             settings.put(SEND_BUFFER_KEY, OS_DEFAULT);
-            settings.put(FETCHERS_KEY, Long.toString(inheritedOrAtLeast(FETCHERS_KEY, SharedClusterPlanBuilder.COPIES_PER_BROKER)));
+            settings.put(
+                    FETCHERS_KEY,
+                    Long.toString(inheritedOrAtLeast(FETCHERS_KEY, SharedClusterPlanBuilder.COPIES_PER_BROKER)));
             long inFlightBytes = Math.min(MAX_FETCH_BYTES, 2 * desiredRate() * roundTrip.toMillis() / 1000);
-            settings.put(FETCH_BYTES_KEY, Long.toString(inheritedOrAtLeast(FETCH_BYTES_KEY, Math.max(1L << 20, inFlightBytes))));
+            settings.put(
+                    FETCH_BYTES_KEY,
+                    Long.toString(inheritedOrAtLeast(FETCH_BYTES_KEY, Math.max(1L << 20, inFlightBytes))));
         });
         return settings;
     }
@@ -81,13 +88,17 @@ record LinkThroughput(SharedClusterMigration migration) {
     private long inheritedOrAtLeast(String key, long minimum) {
         return Math.max(
                 minimum,
-                Long.parseLong(
-                        migration.sourceConfiguration().settings().getOrDefault(key, "0").strip()));
+                Long.parseLong(migration
+                        .sourceConfiguration()
+                        .settings()
+                        .getOrDefault(key, "0")
+                        .strip()));
     }
 
     /** Returns a warning if the old brokers' send buffers limit the copy rate. */
     Optional<Finding> checkSendBuffer(CopyWorkload workload) {
-        CopyRates tunedRates = new CopyRates(Math.min(desiredRate(), rateForBuffer(AUTO_TUNED_BUFFER_BYTES)), DEFAULT_RATE);
+        CopyRates tunedRates =
+                new CopyRates(Math.min(desiredRate(), rateForBuffer(AUTO_TUNED_BUFFER_BYTES)), DEFAULT_RATE);
         Duration currentDuration = workload.durationAt(rates());
         Duration tunedDuration = workload.durationAt(tunedRates);
         return rates().crossSiteRate() >= tunedRates.crossSiteRate()
@@ -96,11 +107,15 @@ record LinkThroughput(SharedClusterMigration migration) {
                         Severity.WARNING,
                         "link",
                         "A word to the new brokers and back takes "
-                                + findLongRoundTrip().orElseThrow().toMillis() + " ms. Old brokers send with " + SEND_BUFFER_KEY + "="
-                                + sendBufferBytes() + ", so each copies at most " + new ByteSize(rates().crossSiteRate())
-                                + " a second over that way: all partitions take about " + DurationText.format(currentDuration)
+                                + findLongRoundTrip().orElseThrow().toMillis() + " ms. Old brokers send with "
+                                + SEND_BUFFER_KEY + "="
+                                + sendBufferBytes() + ", so each copies at most "
+                                + new ByteSize(rates().crossSiteRate())
+                                + " a second over that way: all partitions take about "
+                                + DurationText.format(currentDuration)
                                 + ", instead of " + DurationText.format(tunedDuration) + ".",
-                        "Set " + SEND_BUFFER_KEY + "=-1 on the old brokers and restart them one by one before the move. New"
+                        "Set " + SEND_BUFFER_KEY
+                                + "=-1 on the old brokers and restart them one by one before the move. New"
                                 + " brokers get the buffers that they need."));
     }
 }

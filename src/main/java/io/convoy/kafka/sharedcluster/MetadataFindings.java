@@ -5,8 +5,8 @@ import io.convoy.kafka.client.Quorum;
 import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.ZooKeeperServerState;
 import io.convoy.kafka.sharedcluster.StrategyInputs.KafkaVersion;
-import io.convoy.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.kafka.zookeeper.PromotionAssessment;
+import io.convoy.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
 import io.convoy.plan.model.PlannedServer;
@@ -27,11 +27,17 @@ final class MetadataFindings {
     static List<Finding> of(SharedClusterMigration migration) {
         if (migration.quorum().isPresent()) {
             return Stream.concat(
-                            checkQuorum(migration.quorum().get(), migration.nodes().cluster().version()).stream(),
-                            VoterFindings.of(new VoterChange(migration, migration.quorum().get())).stream())
+                            checkQuorum(
+                                    migration.quorum().get(),
+                                    migration.nodes().cluster().version())
+                                    .stream(),
+                            VoterFindings.of(new VoterChange(
+                                            migration, migration.quorum().get()))
+                                    .stream())
                     .toList();
         }
-        return migration.zookeeper()
+        return migration
+                .zookeeper()
                 .map(zooKeeper -> Stream.of(
                                 checkZooKeeper(zooKeeper),
                                 EnsembleFindings.of(migration, zooKeeper),
@@ -89,7 +95,8 @@ final class MetadataFindings {
             findings.add(new Finding(
                     Severity.BLOCKER,
                     SUBJECT,
-                    "ZooKeeper servers that are both source and target: " + MigrationBlocker.abbreviateList(overlapping),
+                    "ZooKeeper servers that are both source and target: "
+                            + MigrationBlocker.abbreviateList(overlapping),
                     "Name servers in target.zookeeperServers that are not in metadata.servers."));
         }
         findings.addAll(checkEnsemble(zooKeeper));
@@ -126,7 +133,8 @@ final class MetadataFindings {
 
     private static List<Finding> checkEnsemble(ZooKeeperMigration zooKeeper) {
         List<Finding> findings = new ArrayList<>();
-        boolean isStandalone = zooKeeper.ensemble().states().stream().anyMatch(state -> state.hasMode(ZooKeeperServerState.ServerMode.STANDALONE));
+        boolean isStandalone = zooKeeper.ensemble().states().stream()
+                .anyMatch(state -> state.hasMode(ZooKeeperServerState.ServerMode.STANDALONE));
         if (isStandalone) {
             findings.add(new Finding(
                     Severity.BLOCKER,
@@ -145,8 +153,10 @@ final class MetadataFindings {
                     "Start them again, or correct metadata.servers. Observers may join only when all servers of the"
                             + " ensemble vote."));
         }
-        int highestId =
-                zooKeeper.newServers().stream().mapToInt(server -> server.id()).max().orElse(0);
+        int highestId = zooKeeper.newServers().stream()
+                .mapToInt(server -> server.id())
+                .max()
+                .orElse(0);
         if (highestId > MAX_SERVER_ID) {
             findings.add(new Finding(
                     Severity.BLOCKER,

@@ -38,8 +38,11 @@ record NodeIdAssignment(SharedClusterMigration migration) {
         List<PlannedNode> nodes = Stream.concat(
                         migration.nodes().targetNodes().stream(), migration.nodes().targetControllers().stream())
                 .toList();
-        int newIdCount = (int) nodes.stream().filter(node -> findExistingId(node).isEmpty()).count();
-        Iterator<Integer> freeIds = new NodeIdAllocator(collectUsedIds(), maxBrokerId()).allocateIds(newIdCount).iterator();
+        int newIdCount = (int)
+                nodes.stream().filter(node -> findExistingId(node).isEmpty()).count();
+        Iterator<Integer> freeIds = new NodeIdAllocator(collectUsedIds(), maxBrokerId())
+                .allocateIds(newIdCount)
+                .iterator();
         return nodes.stream()
                 .map(node -> node.withNumber(findExistingId(node).orElseGet(freeIds::next)))
                 .toList();
@@ -59,7 +62,8 @@ record NodeIdAssignment(SharedClusterMigration migration) {
      */
     private Set<Integer> collectUsedIds() {
         Set<Integer> usedIds = new HashSet<>(migration.registeredIds());
-        migration.observed()
+        migration
+                .observed()
                 .map(KafkaView::brokers)
                 .orElse(List.of())
                 .forEach(broker -> usedIds.add(broker.id().value()));
@@ -77,7 +81,7 @@ record NodeIdAssignment(SharedClusterMigration migration) {
         boolean isUnlimited = migration.quorum().isPresent() || "false".equals(settings.get(ID_GENERATION_KEY));
         return isUnlimited
                 ? Integer.MAX_VALUE
-                : Integer.parseInt(
-                        settings.getOrDefault(RESERVED_MAX_ID_KEY, DEFAULT_RESERVED_MAX_ID).strip());
+                : Integer.parseInt(settings.getOrDefault(RESERVED_MAX_ID_KEY, DEFAULT_RESERVED_MAX_ID)
+                        .strip());
     }
 }

@@ -19,8 +19,8 @@ final class PlacementFindings {
     static List<Finding> of(SharedClusterMigration migration, ReassignmentPreview preview) {
         List<Finding> findings = new ArrayList<>(checkDownBrokers(migration));
         preview.findBlockers()
-                .forEach(blocker -> findings.add(
-                        new Finding(Severity.BLOCKER, "partitions", blocker.reason(), blocker.remedy())));
+                .forEach(blocker ->
+                        findings.add(new Finding(Severity.BLOCKER, "partitions", blocker.reason(), blocker.remedy())));
         preview.result()
                 .match(plan -> describeDiskUsage(plan.balance()), blockers -> List.<Finding>of())
                 .forEach(findings::add);

@@ -18,16 +18,20 @@ record ProducerWaitEstimate(int backoffMillis, int fetchWaitMillis) {
 
     static ProducerWaitEstimate of(SharedClusterMigration migration) {
         BrokerConfiguration configuration = migration.sourceConfiguration();
-        return new ProducerWaitEstimate(readIntSetting(configuration, BACKOFF_KEY, 1000), readIntSetting(configuration, FETCH_WAIT_KEY, 500));
+        return new ProducerWaitEstimate(
+                readIntSetting(configuration, BACKOFF_KEY, 1000), readIntSetting(configuration, FETCH_WAIT_KEY, 500));
     }
 
     private static int readIntSetting(BrokerConfiguration configuration, String key, int defaultValue) {
-        return Integer.parseInt(
-                configuration.settings().getOrDefault(key, Integer.toString(defaultValue)).strip());
+        return Integer.parseInt(configuration
+                .settings()
+                .getOrDefault(key, Integer.toString(defaultValue))
+                .strip());
     }
 
     private boolean isTunedForShortWaits() {
-        return backoffMillis <= JoiningBrokerSettings.BACKOFF_MILLIS && fetchWaitMillis <= JoiningBrokerSettings.FETCH_WAIT_MILLIS;
+        return backoffMillis <= JoiningBrokerSettings.BACKOFF_MILLIS
+                && fetchWaitMillis <= JoiningBrokerSettings.FETCH_WAIT_MILLIS;
     }
 
     /** Returns the phrase about producer waits for the description of the step that moves partitions. */

@@ -19,12 +19,15 @@ final class SharedClusterFindings {
     private SharedClusterFindings() {}
 
     static List<Finding> of(SharedClusterMigration migration, Optional<ReassignmentPreview> preview) {
-        List<Finding> findings = new ArrayList<>(ManagedServiceFindings.forSharedCluster(toServiceIndicators(migration)));
+        List<Finding> findings =
+                new ArrayList<>(ManagedServiceFindings.forSharedCluster(toServiceIndicators(migration)));
         if (migration.observed().isEmpty()) {
             findings.add(AccessFindings.unobservedCluster(migration.nodes(), migration.accessFailure()));
         }
         // If new brokers cannot join or the cluster cannot be read, the other findings are irrelevant.
-        return findings.isEmpty() ? checkSelfManagedCluster(migration, migration.observed().orElseThrow(), preview) : findings;
+        return findings.isEmpty()
+                ? checkSelfManagedCluster(migration, migration.observed().orElseThrow(), preview)
+                : findings;
     }
 
     private static ServiceIndicators toServiceIndicators(SharedClusterMigration migration) {
@@ -91,7 +94,8 @@ final class SharedClusterFindings {
     }
 
     private static Optional<Finding> checkCanary(SharedClusterMigration migration, KafkaView view) {
-        return migration.canaryTopic()
+        return migration
+                .canaryTopic()
                 .map(topic -> view.hasTopic(topic)
                         ? canaryWarning(topic, view.dataSizeOf(topic))
                         : new Finding(
@@ -107,7 +111,8 @@ final class SharedClusterFindings {
                 "canary",
                 "While partitions move, Convoy writes empty records to topic " + topic + ", which holds " + dataSize
                         + " now and moves first. If the acknowledgement of a record takes longer than "
-                        + ReassignmentConcurrency.MAX_TOLERATED_WAIT.toMillis() + " ms, brokers copy half as many partitions at a time.",
+                        + ReassignmentConcurrency.MAX_TOLERATED_WAIT.toMillis()
+                        + " ms, brokers copy half as many partitions at a time.",
                 "Make sure that no client reads it, that it is not compacted, and that it has several partitions.");
     }
 
@@ -116,8 +121,10 @@ final class SharedClusterFindings {
      * reassignment would never end.
      */
     private static List<Finding> checkThrottle(SharedClusterMigration migration) {
-        List<PartitionId> tooFastPartitions =
-                migration.throttle().map(rate -> migration.traffic().findPartitionsFasterThan(rate)).orElse(List.of());
+        List<PartitionId> tooFastPartitions = migration
+                .throttle()
+                .map(rate -> migration.traffic().findPartitionsFasterThan(rate))
+                .orElse(List.of());
         return tooFastPartitions.isEmpty()
                 ? List.of()
                 : List.of(new Finding(

@@ -59,7 +59,16 @@ public record SharedClusterMigration(
             Optional<ZooKeeperMigration> zookeeper,
             BrokerConfiguration sourceConfiguration,
             Traffic traffic) {
-        this(nodes, observed, quorum, zookeeper, sourceConfiguration, traffic, Set.of(), Optional.empty(), Optional.empty());
+        this(
+                nodes,
+                observed,
+                quorum,
+                zookeeper,
+                sourceConfiguration,
+                traffic,
+                Set.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Creates a migration for a cluster that could not be read, from the inventory alone. */
@@ -89,9 +98,10 @@ public record SharedClusterMigration(
 
     /** Returns a copy with the details that the plan's steps need. This reads the write rate of every partition. */
     public SharedClusterMigration withDetails(LiveCluster liveCluster, Instant now) {
-        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(
-                liveCluster.readBrokerConfigs(sourceIds().stream().map(BrokerId::new).toList()));
-        Traffic measuredTraffic = observed.map(view -> liveCluster.readTraffic(view, now)).orElse(Traffic.UNKNOWN);
+        BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerConfigs(
+                sourceIds().stream().map(BrokerId::new).toList()));
+        Traffic measuredTraffic =
+                observed.map(view -> liveCluster.readTraffic(view, now)).orElse(Traffic.UNKNOWN);
         return new SharedClusterMigration(
                 nodes,
                 observed,
@@ -108,7 +118,9 @@ public record SharedClusterMigration(
     List<PlannedBroker> sourceBrokers() {
         List<PlannedBroker> brokers = new ArrayList<>();
         for (PlannedNode node : nodes.sourceNodes()) {
-            findBrokerOn(node).ifPresent(liveBroker -> brokers.add(new PlannedBroker(liveBroker.id().value(), node.name(), liveBroker.rack())));
+            findBrokerOn(node)
+                    .ifPresent(liveBroker ->
+                            brokers.add(new PlannedBroker(liveBroker.id().value(), node.name(), liveBroker.rack())));
         }
         return brokers;
     }
@@ -132,7 +144,9 @@ public record SharedClusterMigration(
 
     /** Returns the inventory's source nodes at whose address no broker is live. */
     List<PlannedNode> downSourceNodes() {
-        return nodes.sourceNodes().stream().filter(node -> findBrokerOn(node).isEmpty()).toList();
+        return nodes.sourceNodes().stream()
+                .filter(node -> findBrokerOn(node).isEmpty())
+                .toList();
     }
 
     /** Returns the new broker nodes with their ids, ready to be provisioned. */
@@ -143,8 +157,9 @@ public record SharedClusterMigration(
     /** Returns the old nodes with their broker ids. A node that is down has no id. */
     List<PlannedNode> numberedSources() {
         return nodes.sourceNodes().stream()
-                .map(node ->
-                        findBrokerOn(node).map(liveBroker -> node.withNumber(liveBroker.id().value())).orElse(node))
+                .map(node -> findBrokerOn(node)
+                        .map(liveBroker -> node.withNumber(liveBroker.id().value()))
+                        .orElse(node))
                 .toList();
     }
 

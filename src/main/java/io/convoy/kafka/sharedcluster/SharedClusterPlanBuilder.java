@@ -66,7 +66,8 @@ public final class SharedClusterPlanBuilder {
     }
 
     private static Optional<ReassignmentPreview> previewReassignment(SharedClusterMigration migration) {
-        return migration.observed()
+        return migration
+                .observed()
                 .map(view -> ReassignmentPreview.of(
                         view,
                         migration.sourceIds(),
@@ -87,8 +88,11 @@ public final class SharedClusterPlanBuilder {
         MeasurementSteps measurements = MeasurementSteps.ofSharedCluster();
         controllers.map(ControllerSteps::preparationSteps).ifPresent(steps::addAll);
         controllers.map(ControllerSteps::provisionSteps).ifPresent(steps::addAll);
-        steps.addAll(
-                List.of(provisionStep(migration), joinStep(migration), measurements.measureBefore("partitions"), movePartitionsStep(migration, copyDuration)));
+        steps.addAll(List.of(
+                provisionStep(migration),
+                joinStep(migration),
+                measurements.measureBefore("partitions"),
+                movePartitionsStep(migration, copyDuration)));
         controllers.map(ControllerSteps::addVotersStep).ifPresent(steps::add);
         steps.addAll(CutoverSteps.of(migration));
         steps.add(measurements.measureAfter("cutover"));
@@ -96,7 +100,9 @@ public final class SharedClusterPlanBuilder {
         steps.addAll(List.of(retireStep(migration), unregisterStep(migration)));
         CutoverSteps.cleanupStep(migration).ifPresent(steps::add);
         controllers.map(ControllerSteps::retirementSteps).ifPresent(steps::addAll);
-        migration.zookeeper().ifPresent(zooKeeper -> steps.addAll(ZooKeeperSteps.separationSteps(migration, zooKeeper)));
+        migration
+                .zookeeper()
+                .ifPresent(zooKeeper -> steps.addAll(ZooKeeperSteps.separationSteps(migration, zooKeeper)));
         return steps;
     }
 
@@ -120,8 +126,9 @@ public final class SharedClusterPlanBuilder {
                         "Check that partitions can be moved",
                         new CheckPartitions(migration.sourceIds()),
                         CHECK_DURATION)
-                .withReason("A partition that is offline, below min.insync.replicas, or being reassigned by someone else"
-                        + " cannot be moved without risk, and the new brokers need racks enough for its replicas.")
+                .withReason(
+                        "A partition that is offline, below min.insync.replicas, or being reassigned by someone else"
+                                + " cannot be moved without risk, and the new brokers need racks enough for its replicas.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -133,10 +140,13 @@ public final class SharedClusterPlanBuilder {
                         "provision-" + target,
                         "Start " + Plurals.format(migration.destinationBrokers().size(), "broker") + " of " + target,
                         step,
-                        DURATION_PER_NODE.multipliedBy(migration.destinationBrokers().size()))
+                        DURATION_PER_NODE.multipliedBy(
+                                migration.destinationBrokers().size()))
                 .withReason("They get the listeners and settings of the old ones. A broker without the listener that"
                         + " brokers use between each other starts, but breaks the controller.")
-                .undoneBy(RetirementSteps.undoProvisioning(step), "The new brokers are deleted; they hold no data any more.");
+                .undoneBy(
+                        RetirementSteps.undoProvisioning(step),
+                        "The new brokers are deleted; they hold no data any more.");
     }
 
     private static StepDraft joinStep(SharedClusterMigration migration) {
@@ -148,7 +158,8 @@ public final class SharedClusterPlanBuilder {
                         new JoinBrokers(
                                 target,
                                 migration.destinationBrokers(),
-                                Optional.of(JoiningBrokerSettings.buildTemplate(migration).plannedDifferences())),
+                                Optional.of(JoiningBrokerSettings.buildTemplate(migration)
+                                        .plannedDifferences())),
                         DURATION_PER_NODE)
                 .withReason(
                         "A broker applies its own settings to the partitions that it gets. With a shorter retention it would"
@@ -162,8 +173,14 @@ public final class SharedClusterPlanBuilder {
         return StepDraft.of(
                         "partitions",
                         "move-partitions",
-                        "Move every partition to " + migration.nodes().destination().name(),
-                        new MovePartitions(migration.sourceIds(), migration.destinationIds(), crossesOnce, COPIES_PER_BROKER, migration.throttle()),
+                        "Move every partition to "
+                                + migration.nodes().destination().name(),
+                        new MovePartitions(
+                                migration.sourceIds(),
+                                migration.destinationIds(),
+                                crossesOnce,
+                                COPIES_PER_BROKER,
+                                migration.throttle()),
                         copyDuration)
                 .withReason((crossesOnce
                                 ? "One replica of each partition crosses the link and becomes leader; the others copy"
@@ -173,9 +190,17 @@ public final class SharedClusterPlanBuilder {
                         + " partitions at a time per broker "
                         + ProducerWaitEstimate.of(migration).describeExpectedWait() + "; a replica is"
                         + " dropped only when min.insync.replicas others are in sync."
-                        + migration.throttle().map(SharedClusterPlanBuilder::describeThrottle).orElse(""))
+                        + migration
+                                .throttle()
+                                .map(SharedClusterPlanBuilder::describeThrottle)
+                                .orElse(""))
                 .undoneBy(
-                        new MovePartitions(migration.destinationIds(), migration.sourceIds(), crossesOnce, COPIES_PER_BROKER, migration.throttle()),
+                        new MovePartitions(
+                                migration.destinationIds(),
+                                migration.sourceIds(),
+                                crossesOnce,
+                                COPIES_PER_BROKER,
+                                migration.throttle()),
                         "Every partition returns to the brokers where it was. Dropped replicas are copied back.");
     }
 
@@ -190,10 +215,13 @@ public final class SharedClusterPlanBuilder {
      * Estimates how long moving the partitions takes. Without a trial plan, it assumes that the inventory's data size
      * is spread evenly over the new brokers.
      */
-    private static Duration estimateCopyDuration(SharedClusterMigration migration, Optional<ReassignmentPreview> preview) {
+    private static Duration estimateCopyDuration(
+            SharedClusterMigration migration, Optional<ReassignmentPreview> preview) {
         CopyWorkload workload = preview.flatMap(ReassignmentPreview::workload).orElseGet(() -> {
-            long totalBytes = migration.nodes().cluster().dataSize().map(ByteSize::bytes).orElse(0L);
-            long bytesPerBroker = totalBytes / Math.max(1, migration.nodes().targetNodes().size());
+            long totalBytes =
+                    migration.nodes().cluster().dataSize().map(ByteSize::bytes).orElse(0L);
+            long bytesPerBroker =
+                    totalBytes / Math.max(1, migration.nodes().targetNodes().size());
             return new CopyWorkload(bytesPerBroker, bytesPerBroker, 0);
         });
         return COPY_OVERHEAD.plus(workload.durationAt(new LinkThroughput(migration).rates()));
@@ -221,7 +249,10 @@ public final class SharedClusterPlanBuilder {
                         "retire-" + source,
                         "Stop the brokers of " + source,
                         RetirementSteps.ofOldBrokers(
-                                migration.nodes(), migration.numberedSources(), migration.sourceConfiguration(), migration.observed()),
+                                migration.nodes(),
+                                migration.numberedSources(),
+                                migration.sourceConfiguration(),
+                                migration.observed()),
                         DURATION_PER_NODE.multipliedBy(migration.sourceBrokers().size()))
                 .withReason("Right before they stop, Convoy checks again for replicas and for clients, and first moves"
                         + " partitions that were created in the meantime."
@@ -241,7 +272,9 @@ public final class SharedClusterPlanBuilder {
                                 ? "Check that the brokers of " + source + " have left"
                                 : "Unregister the brokers of " + source,
                         new LeaveBrokers(
-                                source, migration.sourceBrokers(), migration.zookeeper().map(zooKeeper -> true)),
+                                source,
+                                migration.sourceBrokers(),
+                                migration.zookeeper().map(zooKeeper -> true)),
                         CHECK_DURATION)
                 .withReason(
                         "A stopped broker that is still registered counts when topics are created, and shows up as down.")

@@ -29,7 +29,12 @@ public record StrategyInputs(
     }
 
     /** Creates the inputs for a self-managed cluster. */
-    public StrategyInputs(ClientConstraints clients, MetadataMode metadata, KafkaVersion version, ReplicaCapacity capacity, List<String> statefulTopics) {
+    public StrategyInputs(
+            ClientConstraints clients,
+            MetadataMode metadata,
+            KafkaVersion version,
+            ReplicaCapacity capacity,
+            List<String> statefulTopics) {
         this(clients, metadata, version, capacity, statefulTopics, Optional.empty());
     }
 
@@ -52,7 +57,12 @@ public record StrategyInputs(
      * @param listeners the names of the source's client and inter-broker listeners
      */
     public record ReplicaCapacity(
-            int maxReplicationFactor, int sourceRacks, boolean hasMixedRacks, int newBrokers, int newRacks, List<String> listeners) {
+            int maxReplicationFactor,
+            int sourceRacks,
+            boolean hasMixedRacks,
+            int newBrokers,
+            int newRacks,
+            List<String> listeners) {
 
         public ReplicaCapacity {
             listeners = List.copyOf(listeners);

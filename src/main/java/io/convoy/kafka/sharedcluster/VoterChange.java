@@ -26,7 +26,9 @@ record VoterChange(SharedClusterMigration migration, Quorum quorum) {
      * brokers.
      */
     List<PlannedNode> newVoters() {
-        return VoterSelector.selectVoters(newDedicatedControllers().isEmpty() ? migration.numberedTargets() : newDedicatedControllers(), VoterSelector.MAX_VOTERS);
+        return VoterSelector.selectVoters(
+                newDedicatedControllers().isEmpty() ? migration.numberedTargets() : newDedicatedControllers(),
+                VoterSelector.MAX_VOTERS);
     }
 
     List<Integer> newVoterIds() {
@@ -75,8 +77,8 @@ record VoterChange(SharedClusterMigration migration, Quorum quorum) {
         Set<Integer> knownIds = new HashSet<>(migration.sourceIds());
         knownIds.addAll(newVoterIds());
         return quorum.voterIds().stream()
-                .filter(id ->
-                        !knownIds.contains(id) && !inventoryAddresses.contains(quorum.hosts().getOrDefault(id, "")))
+                .filter(id -> !knownIds.contains(id)
+                        && !inventoryAddresses.contains(quorum.hosts().getOrDefault(id, "")))
                 .map(id -> id
                         + Optional.ofNullable(quorum.hosts().get(id))
                                 .map(host -> " at " + host)

@@ -20,7 +20,8 @@ final class VoterFindings {
             findings.add(new Finding(
                     Severity.BLOCKER,
                     SUBJECT,
-                    "Controllers vote that the inventory does not name: " + MigrationBlocker.abbreviateList(voterChange.describeUnknownVoters()) + ".",
+                    "Controllers vote that the inventory does not name: "
+                            + MigrationBlocker.abbreviateList(voterChange.describeUnknownVoters()) + ".",
                     "Name them with their addresses under 'controllers' of their datacenter, beside its brokers."));
         }
         if (!voterChange.quorum().lagging().isEmpty()) {
@@ -31,7 +32,8 @@ final class VoterFindings {
                             + voterChange.quorum().lagging().stream().sorted().toList() + ".",
                     "Start them again, or remove them from the quorum, before votes move."));
         }
-        if (!voterChange.oldDedicatedControllers().isEmpty() && voterChange.newDedicatedControllers().isEmpty()) {
+        if (!voterChange.oldDedicatedControllers().isEmpty()
+                && voterChange.newDedicatedControllers().isEmpty()) {
             findings.add(new Finding(
                     Severity.WARNING,
                     SUBJECT,
@@ -43,8 +45,9 @@ final class VoterFindings {
             findings.add(new Finding(
                     Severity.WARNING,
                     SUBJECT,
-                    "The target names " + voterChange.newDedicatedControllers().size() + " controllers. Only " + VoterSelector.MAX_VOTERS + " of them, "
-                            + voterChange.newVoterIds() + ", get a vote; the others observe the quorum.",
+                    "The target names " + voterChange.newDedicatedControllers().size() + " controllers. Only "
+                            + VoterSelector.MAX_VOTERS + " of them, " + voterChange.newVoterIds()
+                            + ", get a vote; the others observe the quorum.",
                     "Name three or five controllers."));
         }
         if (voterChange.isAutoJoinEnabled()) {

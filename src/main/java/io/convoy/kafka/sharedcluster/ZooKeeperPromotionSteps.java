@@ -24,7 +24,8 @@ final class ZooKeeperPromotionSteps {
     private ZooKeeperPromotionSteps() {}
 
     static List<StepDraft> of(SharedClusterMigration migration, ZooKeeperMigration zooKeeper) {
-        return List.of(promoteStep(migration, zooKeeper), retireStep(migration, zooKeeper), verifyRetiredStep(zooKeeper));
+        return List.of(
+                promoteStep(migration, zooKeeper), retireStep(migration, zooKeeper), verifyRetiredStep(zooKeeper));
     }
 
     private static StepDraft promoteStep(SharedClusterMigration migration, ZooKeeperMigration zooKeeper) {
@@ -35,12 +36,17 @@ final class ZooKeeperPromotionSteps {
                         "promote-zookeeper",
                         "Move the ZooKeeper votes to the servers of " + target,
                         new PromoteMetadata(
-                                zooKeeper.newServers(), zooKeeper.voterEntries(), oldServers, zooKeeper.connectString(), migration.destinationIds()),
+                                zooKeeper.newServers(),
+                                zooKeeper.voterEntries(),
+                                oldServers,
+                                zooKeeper.connectString(),
+                                migration.destinationIds()),
                         DURATION_PER_NODE.multipliedBy(zooKeeper.newServers().size() + oldServers.size()))
-                .withReason("Only this cluster uses the ensemble, and Convoy may reconfigure it. So it stays one ensemble,"
-                        + " nothing is stopped and no data has to be deleted. One vote changes at a"
-                        + " time, the leader's last, and only while a majority of the new voters is"
-                        + " up. If an answer is lost, Convoy checks the state before it continues.")
+                .withReason(
+                        "Only this cluster uses the ensemble, and Convoy may reconfigure it. So it stays one ensemble,"
+                                + " nothing is stopped and no data has to be deleted. One vote changes at a"
+                                + " time, the leader's last, and only while a majority of the new voters is"
+                                + " up. If an answer is lost, Convoy checks the state before it continues.")
                 .notUndone(NO_UNDO_REASON);
     }
 
@@ -58,13 +64,18 @@ final class ZooKeeperPromotionSteps {
                                         .map(server -> toPlannedNode(server, source))
                                         .toList()),
                         DURATION_PER_NODE)
-                .withReason("They have no vote. While they run, they follow the leader and hold a copy of" + " all data.")
+                .withReason(
+                        "They have no vote. While they run, they follow the leader and hold a copy of" + " all data.")
                 .notUndone(NO_UNDO_REASON);
     }
 
     private static PlannedNode toPlannedNode(PlannedServer server, String rack) {
         return new PlannedNode(
-                server.node(), rack, Optional.of(server.parsedEndpoint().host()), Optional.empty(), Optional.of(server.id()));
+                server.node(),
+                rack,
+                Optional.of(server.parsedEndpoint().host()),
+                Optional.empty(),
+                Optional.of(server.id()));
     }
 
     private static StepDraft verifyRetiredStep(ZooKeeperMigration zooKeeper) {
@@ -72,10 +83,12 @@ final class ZooKeeperPromotionSteps {
                         "handing over",
                         "leave-zookeeper",
                         "Check that the old ZooKeeper servers are gone",
-                        new LeaveServers(zooKeeper.newServers(), zooKeeper.promotion().oldVoters()),
+                        new LeaveServers(
+                                zooKeeper.newServers(), zooKeeper.promotion().oldVoters()),
                         DURATION_PER_NODE)
-                .withReason("Whoever stops them may use other names for them. This step asks the servers themselves, and"
-                        + " the leader.")
+                .withReason(
+                        "Whoever stops them may use other names for them. This step asks the servers themselves, and"
+                                + " the leader.")
                 .notUndone("This step changes nothing.");
     }
 }

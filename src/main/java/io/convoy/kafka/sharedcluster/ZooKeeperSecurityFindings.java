@@ -37,7 +37,8 @@ final class ZooKeeperSecurityFindings {
         } else if (!zooKeeper.protectedPaths().isEmpty()) {
             findings.add(toBlocker(
                     "ACLs in ZooKeeper protect data of others, so their copy in the new servers could not be deleted after"
-                            + " the point of no return: " + MigrationBlocker.abbreviateList(zooKeeper.protectedPaths()) + ".",
+                            + " the point of no return: " + MigrationBlocker.abbreviateList(zooKeeper.protectedPaths())
+                            + ".",
                     "Ask their owners to remove the ACLs (zookeeper-security-migration.sh --zookeeper.acl=unsecure for"
                             + " Kafka), or move them first."));
         }

@@ -39,10 +39,15 @@ final class ZooKeeperSteps {
                                 zooKeeper.toPlannedNodes(target),
                                 zooKeeper.observerSettings()),
                         DURATION_PER_NODE.multipliedBy(zooKeeper.targets().size()))
-                .withReason("As observers they have no vote, and the existing servers need no change and no restart. The"
-                        + " new brokers use only them, so that the old servers are not needed in the end.")
+                .withReason(
+                        "As observers they have no vote, and the existing servers need no change and no restart. The"
+                                + " new brokers use only them, so that the old servers are not needed in the end.")
                 .undoneBy(
-                        new RetireNodes(target, ZooKeeperMigration.SOFTWARE, zooKeeper.version(), zooKeeper.toPlannedNodes(target)),
+                        new RetireNodes(
+                                target,
+                                ZooKeeperMigration.SOFTWARE,
+                                zooKeeper.version(),
+                                zooKeeper.toPlannedNodes(target)),
                         "The observers are deleted; the ensemble does not need them.");
     }
 
@@ -53,7 +58,10 @@ final class ZooKeeperSteps {
                         "join-zookeeper",
                         "Wait until the ZooKeeper servers of " + target + " have caught up",
                         new JoinObservers(
-                                target, zooKeeper.newServers(), zooKeeper.sourceNames(), Optional.of(zooKeeper.observerSettings())),
+                                target,
+                                zooKeeper.newServers(),
+                                zooKeeper.sourceNames(),
+                                Optional.of(zooKeeper.observerSettings())),
                         DURATION_PER_NODE)
                 .withReason(
                         "A broker that starts with a lagging server would see outdated metadata. Convoy also compares the"

@@ -36,7 +36,8 @@ final class ReplicaLagReader {
             return OptionalLong.empty();
         }
         Map<Integer, Map<String, LogDirDescription>> directories = awaiter.await(
-                admin.describeLogDirs(receivingBrokers.stream().map(BrokerId::value).toList())
+                admin.describeLogDirs(
+                                receivingBrokers.stream().map(BrokerId::value).toList())
                         .allDescriptions(),
                 "describing log directories");
         List<Long> lags = new ArrayList<>();
@@ -55,7 +56,8 @@ final class ReplicaLagReader {
         return OptionalLong.of(lags.stream().mapToLong(lag -> lag).sum());
     }
 
-    private static Optional<ReplicaInfo> findReplicaInfo(PartitionId partition, Map<String, LogDirDescription> directories) {
+    private static Optional<ReplicaInfo> findReplicaInfo(
+            PartitionId partition, Map<String, LogDirDescription> directories) {
         TopicPartition key = new TopicPartition(partition.topic(), partition.partition());
         return directories.values().stream()
                 .flatMap(directory ->

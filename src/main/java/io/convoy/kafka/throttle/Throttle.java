@@ -55,22 +55,27 @@ record Throttle(
             }
         });
         Map<ThrottleSetting, Optional<String>> originalRates = new TreeMap<>();
-        lists.rates().stream().filter(externalSettings::contains).forEach(setting -> originalRates.put(setting, externalSettings.valueOf(setting)));
+        lists.rates().stream()
+                .filter(externalSettings::contains)
+                .forEach(setting -> originalRates.put(setting, externalSettings.valueOf(setting)));
         return new Throttle(run, bytesPerSecond, entries, originalRates);
     }
 
     private static List<String> excludeExternalEntries(List<String> requiredEntries, List<String> externalEntries) {
         return externalEntries.contains(EVERY_REPLICA)
                 ? List.of()
-                : requiredEntries.stream().filter(entry -> !externalEntries.contains(entry)).toList();
+                : requiredEntries.stream()
+                        .filter(entry -> !externalEntries.contains(entry))
+                        .toList();
     }
 
     /** Returns the given settings as they would be without this throttle. */
     ThrottleSettings subtractFrom(ThrottleSettings actualSettings) {
         Map<ThrottleSetting, Optional<String>> externalSettings = new TreeMap<>(actualSettings.values());
-        entries.forEach(
-                (listSetting, ownEntries) -> externalSettings.computeIfPresent(listSetting, (ignored, value) -> removeEntries(ownEntries, actualSettings.entriesOf(listSetting))));
-        originalRates.forEach((rateSetting, value) -> externalSettings.computeIfPresent(rateSetting, (ignored, current) -> value));
+        entries.forEach((listSetting, ownEntries) -> externalSettings.computeIfPresent(
+                listSetting, (ignored, value) -> removeEntries(ownEntries, actualSettings.entriesOf(listSetting))));
+        originalRates.forEach(
+                (rateSetting, value) -> externalSettings.computeIfPresent(rateSetting, (ignored, current) -> value));
         return new ThrottleSettings(externalSettings);
     }
 
@@ -82,7 +87,8 @@ record Throttle(
     /** Returns the external settings with this throttle added. */
     ThrottleSettings applyTo(ThrottleSettings externalSettings) {
         Map<ThrottleSetting, Optional<String>> merged = new TreeMap<>(externalSettings.values());
-        entries.forEach((listSetting, ownEntries) -> merged.put(listSetting, addEntries(ownEntries, externalSettings.entriesOf(listSetting))));
+        entries.forEach((listSetting, ownEntries) ->
+                merged.put(listSetting, addEntries(ownEntries, externalSettings.entriesOf(listSetting))));
         originalRates.keySet().forEach(setting -> merged.put(setting, Optional.of(Long.toString(bytesPerSecond))));
         return new ThrottleSettings(merged);
     }
@@ -99,7 +105,8 @@ record Throttle(
      */
     Throttle merge(Throttle other) {
         Map<ThrottleSetting, List<String>> mergedEntries = new TreeMap<>(entries);
-        other.entries.forEach((listSetting, otherEntries) -> mergedEntries.merge(listSetting, otherEntries, Throttle::union));
+        other.entries.forEach(
+                (listSetting, otherEntries) -> mergedEntries.merge(listSetting, otherEntries, Throttle::union));
         Map<ThrottleSetting, Optional<String>> rates = new TreeMap<>(other.originalRates);
         rates.putAll(originalRates);
         return new Throttle(run, bytesPerSecond, mergedEntries, rates);
@@ -124,7 +131,9 @@ record Throttle(
     /** Returns the replicas and brokers that this throttle applies to. */
     ThrottleLists toLists() {
         return new ThrottleLists(
-                entriesByTopic(ThrottleSetting.LEADER_REPLICAS), entriesByTopic(ThrottleSetting.FOLLOWER_REPLICAS), originalRates.keySet());
+                entriesByTopic(ThrottleSetting.LEADER_REPLICAS),
+                entriesByTopic(ThrottleSetting.FOLLOWER_REPLICAS),
+                originalRates.keySet());
     }
 
     private Map<String, List<String>> entriesByTopic(String key) {
@@ -153,7 +162,10 @@ record Throttle(
     }
 
     List<String> brokerIds() {
-        return originalRates.keySet().stream().map(ThrottleSetting::name).distinct().toList();
+        return originalRates.keySet().stream()
+                .map(ThrottleSetting::name)
+                .distinct()
+                .toList();
     }
 
     /** Returns whether the partition is being copied and this throttle lists its leader or one of its new replicas. */
@@ -166,6 +178,7 @@ record Throttle(
 
     private boolean hasEntryFor(PartitionId partition, String key, Stream<BrokerId> brokers) {
         List<String> ownEntries = entries.getOrDefault(ThrottleSetting.ofTopic(partition.topic(), key), List.of());
-        return !ownEntries.isEmpty() && brokers.anyMatch(broker -> ownEntries.contains(partition.partition() + ":" + broker));
+        return !ownEntries.isEmpty()
+                && brokers.anyMatch(broker -> ownEntries.contains(partition.partition() + ":" + broker));
     }
 }

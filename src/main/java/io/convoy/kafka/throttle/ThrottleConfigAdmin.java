@@ -51,12 +51,15 @@ final class ThrottleConfigAdmin {
         List<ThrottleSetting> readable = requested.stream()
                 .filter(setting -> setting.isTopicSetting() || liveBrokerIds.contains(setting.name()))
                 .toList();
-        Map<ConfigResource, Config> configs = describeConfigs(
-                readable.stream().map(ThrottleConfigAdmin::toConfigResource).distinct().toList());
+        Map<ConfigResource, Config> configs = describeConfigs(readable.stream()
+                .map(ThrottleConfigAdmin::toConfigResource)
+                .distinct()
+                .toList());
         Map<ThrottleSetting, Optional<String>> values = new TreeMap<>();
         readable.forEach(setting -> values.put(
                 setting,
-                Optional.ofNullable(configs.get(toConfigResource(setting))).flatMap(config -> findOwnValue(config, setting))));
+                Optional.ofNullable(configs.get(toConfigResource(setting)))
+                        .flatMap(config -> findOwnValue(config, setting))));
         return new ThrottleSettings(values);
     }
 
@@ -83,8 +86,8 @@ final class ThrottleConfigAdmin {
         if (!operations.isEmpty()) {
             admin.incrementalAlterConfigs(operations)
                     .values()
-                    .forEach((resource, future) ->
-                            awaitUnlessTopicDeleted(future.thenApply(done -> true), "changing the configuration of " + resource));
+                    .forEach((resource, future) -> awaitUnlessTopicDeleted(
+                            future.thenApply(done -> true), "changing the configuration of " + resource));
         }
     }
 

@@ -50,8 +50,7 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
     /** Returns whether throttled copies are still running. Kafka continues a reassignment while the run is idle. */
     @Override
     public boolean isNeededWhileIdle(Cluster cluster) {
-        return ledger
-                .findThrottle(cluster.name())
+        return ledger.findThrottle(cluster.name())
                 .filter(throttle -> !ThrottledCopy.of(
                                 throttle, connections.getCluster(cluster).readState())
                         .isFinished())
@@ -64,12 +63,11 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
      */
     @Override
     public Optional<String> restore(Cluster cluster, Throttle throttle, BooleanSupplier isStillAbandoned) {
-        return ledger
-                .tryWithLock(cluster.name(), () -> {
+        return ledger.tryWithLock(cluster.name(), () -> {
                     LiveCluster liveCluster = connections.getCluster(cluster);
-                    ThrottleContext throttleContext = new ThrottleContext(cluster.name(), liveCluster, liveCluster.readState());
-                    boolean isTakenOver = ledger
-                            .findThrottle(cluster.name())
+                    ThrottleContext throttleContext =
+                            new ThrottleContext(cluster.name(), liveCluster, liveCluster.readState());
+                    boolean isTakenOver = ledger.findThrottle(cluster.name())
                             .filter(recorded -> !recorded.run().equals(throttle.run()))
                             .isPresent();
                     if (isTakenOver || !isStillAbandoned.getAsBoolean()) {

@@ -60,15 +60,17 @@ public record ThrottleLists(
     ThrottleLists merge(ThrottleLists otherLists) {
         Set<ThrottleSetting> mergedRates = new TreeSet<>(rates);
         mergedRates.addAll(otherLists.rates);
-        return new ThrottleLists(mergeByTopic(leaders, otherLists.leaders), mergeByTopic(followers, otherLists.followers), mergedRates);
+        return new ThrottleLists(
+                mergeByTopic(leaders, otherLists.leaders), mergeByTopic(followers, otherLists.followers), mergedRates);
     }
 
-    private static Map<String, List<String>> mergeByTopic(Map<String, List<String>> first, Map<String, List<String>> second) {
+    private static Map<String, List<String>> mergeByTopic(
+            Map<String, List<String>> first, Map<String, List<String>> second) {
         Map<String, List<String>> merged = new TreeMap<>(first);
-        second.forEach((topic, entries) ->
-                merged.merge(topic, entries, (firstEntries, secondEntries) -> Stream.concat(firstEntries.stream(), secondEntries.stream())
-                        .distinct()
-                        .toList()));
+        second.forEach((topic, entries) -> merged.merge(topic, entries, (firstEntries, secondEntries) -> Stream.concat(
+                        firstEntries.stream(), secondEntries.stream())
+                .distinct()
+                .toList()));
         return merged;
     }
 
@@ -80,7 +82,8 @@ public record ThrottleLists(
     /** Returns the list entries by the topic setting to which they belong. */
     Map<ThrottleSetting, List<String>> entriesBySetting() {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
-        leaders.forEach((topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.LEADER_REPLICAS), list));
+        leaders.forEach(
+                (topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.LEADER_REPLICAS), list));
         followers.forEach(
                 (topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.FOLLOWER_REPLICAS), list));
         return entries;
@@ -108,8 +111,8 @@ public record ThrottleLists(
 
     private static Map<String, List<String>> formatEntries(Map<String, TreeSet<ReplicaEntry>> lists) {
         Map<String, List<String>> formatted = new TreeMap<>();
-        lists.forEach((topic, entries) ->
-                formatted.put(topic, entries.stream().map(ReplicaEntry::toString).toList()));
+        lists.forEach((topic, entries) -> formatted.put(
+                topic, entries.stream().map(ReplicaEntry::toString).toList()));
         return formatted;
     }
 

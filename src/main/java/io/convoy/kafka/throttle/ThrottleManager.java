@@ -45,12 +45,12 @@ public class ThrottleManager {
      * Throttles copies that are about to start, in addition to the running ones. Returns false if another task holds
      * the throttle's lock; the copies must not start then.
      */
-    public boolean throttleNewCopies(ThrottleContext throttleContext, RunId run, ThrottleLists lists, long plannedRate) {
-        return ledger
-                .tryWithLock(throttleContext.cluster(), () -> {
+    public boolean throttleNewCopies(
+            ThrottleContext throttleContext, RunId run, ThrottleLists lists, long plannedRate) {
+        return ledger.tryWithLock(throttleContext.cluster(), () -> {
                     Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
-                    ThrottleRate rate =
-                            new ThrottleRate(plannedRate, recorded.map(Throttle::bytesPerSecond).orElse(plannedRate));
+                    ThrottleRate rate = new ThrottleRate(
+                            plannedRate, recorded.map(Throttle::bytesPerSecond).orElse(plannedRate));
                     return recorded.map(existing -> extendThrottle(throttleContext, run, lists, existing, rate))
                             .orElseGet(() -> applyThrottle(throttleContext, run, lists, rate.forNextCopy()));
                 })
@@ -62,22 +62,33 @@ public class ThrottleManager {
      * report old values for a while, so alternating removals and additions would make Convoy mistake its own entries
      * for external ones.
      */
-    private ThrottleRate extendThrottle(ThrottleContext throttleContext, RunId run, ThrottleLists lists, Throttle existing, ThrottleRate rate) {
-        ThrottleSettings actualSettings = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new).readSettings(lists.settings(), throttleContext.view());
-        ThrottleSettings externalSettings = existing.subtractFrom(actualSettings);
-        Throttle merged = Throttle.of(run, rate.current(), lists, externalSettings).merge(existing);
-        saveIfChanged(throttleContext.cluster(), Optional.of(existing), merged);
-        throttleContext.liveCluster()
+    private ThrottleRate extendThrottle(
+            ThrottleContext throttleContext, RunId run, ThrottleLists lists, Throttle existing, ThrottleRate rate) {
+        ThrottleSettings actualSettings = throttleContext
+                .liveCluster()
                 .withAdmin(ThrottleConfigAdmin::new)
-                .writeSettings(actualSettings.changesTo(merged.filter(actualSettings::contains).applyTo(externalSettings)));
+                .readSettings(lists.settings(), throttleContext.view());
+        ThrottleSettings externalSettings = existing.subtractFrom(actualSettings);
+        Throttle merged =
+                Throttle.of(run, rate.current(), lists, externalSettings).merge(existing);
+        saveIfChanged(throttleContext.cluster(), Optional.of(existing), merged);
+        throttleContext
+                .liveCluster()
+                .withAdmin(ThrottleConfigAdmin::new)
+                .writeSettings(actualSettings.changesTo(
+                        merged.filter(actualSettings::contains).applyTo(externalSettings)));
         return rate;
     }
 
     /** Works like {@link #adjustOrRemove}, but keeps an idle throttle because more copies will follow. */
-    public Optional<ThrottleStatus> adjustWithoutRemoving(ThrottleContext throttleContext, Optional<Long> plannedRate, Optional<ReplicaLagSample> previousSample, Instant now) {
-        return ledger
-                .findThrottle(throttleContext.cluster())
-                .filter(recorded -> !ThrottledCopy.of(recorded, throttleContext.view()).isFinished())
+    public Optional<ThrottleStatus> adjustWithoutRemoving(
+            ThrottleContext throttleContext,
+            Optional<Long> plannedRate,
+            Optional<ReplicaLagSample> previousSample,
+            Instant now) {
+        return ledger.findThrottle(throttleContext.cluster())
+                .filter(recorded ->
+                        !ThrottledCopy.of(recorded, throttleContext.view()).isFinished())
                 .flatMap(recorded -> adjustOrRemove(throttleContext, plannedRate, previousSample, now));
     }
 
@@ -88,34 +99,61 @@ public class ThrottleManager {
      * @param previousSample the sample that the previous poll returned
      * @return the throttle's status; empty if there is no throttle
      */
-    public Optional<ThrottleStatus> adjustOrRemove(ThrottleContext throttleContext, Optional<Long> plannedRate, Optional<ReplicaLagSample> previousSample, Instant now) {
+    public Optional<ThrottleStatus> adjustOrRemove(
+            ThrottleContext throttleContext,
+            Optional<Long> plannedRate,
+            Optional<ReplicaLagSample> previousSample,
+            Instant now) {
         Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
         if (recorded.isEmpty()) {
             return Optional.empty();
         }
         if (ThrottledCopy.of(recorded.get(), throttleContext.view()).isFinished()) {
             ThrottleRemoval removal = removeThrottle(throttleContext);
-            return removal.isDone() ? Optional.empty() : Optional.of(new ThrottleStatus(removal.describe(), Optional.empty()));
+            return removal.isDone()
+                    ? Optional.empty()
+                    : Optional.of(new ThrottleStatus(removal.describe(), Optional.empty()));
         }
-        return ledger
-                .tryWithLock(throttleContext.cluster(), () -> adjustLocked(throttleContext, plannedRate, previousSample, now))
-                .orElseGet(() -> Optional.of(new ThrottleStatus("another Convoy task is changing the throttle", previousSample)));
+        return ledger.tryWithLock(
+                        throttleContext.cluster(),
+                        () -> adjustLocked(throttleContext, plannedRate, previousSample, now))
+                .orElseGet(() -> Optional.of(
+                        new ThrottleStatus("another Convoy task is changing the throttle", previousSample)));
     }
 
     private Optional<ThrottleStatus> adjustLocked(
-            ThrottleContext throttleContext, Optional<Long> plannedRate, Optional<ReplicaLagSample> previousSample, Instant now) {
+            ThrottleContext throttleContext,
+            Optional<Long> plannedRate,
+            Optional<ReplicaLagSample> previousSample,
+            Instant now) {
         return ledger.findThrottle(throttleContext.cluster()).map(recorded -> {
             ThrottledCopy copy = ThrottledCopy.of(recorded, throttleContext.view());
-            ThrottleRate currentRate = new ThrottleRate(plannedRate.orElse(recorded.bytesPerSecond()), recorded.bytesPerSecond());
-            if (previousSample.filter(baseline -> !baseline.isNextSampleDue(now)).isPresent() && recorded.covers(copy.toLists())) {
+            ThrottleRate currentRate =
+                    new ThrottleRate(plannedRate.orElse(recorded.bytesPerSecond()), recorded.bytesPerSecond());
+            if (previousSample
+                            .filter(baseline -> !baseline.isNextSampleDue(now))
+                            .isPresent()
+                    && recorded.covers(copy.toLists())) {
                 return toStatus(currentRate, previousSample.get());
             }
-            ReplicaLagSample lagSample =
-                    new ReplicaLagSample(now, throttleContext.liveCluster().withAdmin(ReplicaLagReader::new).readLagBytes(copy));
+            ReplicaLagSample lagSample = new ReplicaLagSample(
+                    now,
+                    throttleContext
+                            .liveCluster()
+                            .withAdmin(ReplicaLagReader::new)
+                            .readLagBytes(copy));
             ReplicaLagSample baseline = previousSample.orElse(lagSample);
             boolean isDue = baseline.isNextSampleDue(now);
-            ThrottleRate adaptedRate = isDue ? currentRate.adaptTo(baseline.assess(lagSample, copy.hasOtherLaggingReplicas())) : currentRate;
-            return toStatus(applyThrottle(throttleContext, recorded.run(), listsStillNeeded(recorded, throttleContext).merge(copy.toLists()), adaptedRate), isDue ? lagSample : baseline);
+            ThrottleRate adaptedRate = isDue
+                    ? currentRate.adaptTo(baseline.assess(lagSample, copy.hasOtherLaggingReplicas()))
+                    : currentRate;
+            return toStatus(
+                    applyThrottle(
+                            throttleContext,
+                            recorded.run(),
+                            listsStillNeeded(recorded, throttleContext).merge(copy.toLists()),
+                            adaptedRate),
+                    isDue ? lagSample : baseline);
         });
     }
 
@@ -135,22 +173,33 @@ public class ThrottleManager {
         return new ThrottleStatus(text, Optional.of(lagSample));
     }
 
-    private ThrottleRate applyThrottle(ThrottleContext throttleContext, RunId run, ThrottleLists lists, ThrottleRate rate) {
+    private ThrottleRate applyThrottle(
+            ThrottleContext throttleContext, RunId run, ThrottleLists lists, ThrottleRate rate) {
         Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
         Set<ThrottleSetting> affectedSettings = new TreeSet<>(lists.settings());
         recorded.map(Throttle::settings).ifPresent(affectedSettings::addAll);
-        ThrottleSettings actualSettings = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new).readSettings(affectedSettings, throttleContext.view());
-        ThrottleSettings externalSettings = recorded.map(existing -> existing.subtractFrom(actualSettings)).orElse(actualSettings);
+        ThrottleSettings actualSettings = throttleContext
+                .liveCluster()
+                .withAdmin(ThrottleConfigAdmin::new)
+                .readSettings(affectedSettings, throttleContext.view());
+        ThrottleSettings externalSettings =
+                recorded.map(existing -> existing.subtractFrom(actualSettings)).orElse(actualSettings);
         Throttle requested = Throttle.of(run, rate.current(), lists, externalSettings);
         Set<ThrottleSetting> requiredSettings = lists.settings();
-        Throttle obsolete = recorded.orElse(requested).filter(setting -> setting.isTopicSetting() && !requiredSettings.contains(setting));
+        Throttle obsolete = recorded.orElse(requested)
+                .filter(setting -> setting.isTopicSetting() && !requiredSettings.contains(setting));
         // Removed entries stay recorded until a later poll sees that they are gone.
-        Throttle finalRecord = recorded.map(existing -> requested.merge(existing.filter(setting -> !actualSettings.contains(setting))))
+        Throttle finalRecord = recorded.map(
+                        existing -> requested.merge(existing.filter(setting -> !actualSettings.contains(setting))))
                 .orElse(requested)
-                .merge(obsolete.filter(listSetting -> !actualSettings.entriesOf(listSetting).equals(externalSettings.entriesOf(listSetting))));
+                .merge(obsolete.filter(listSetting ->
+                        !actualSettings.entriesOf(listSetting).equals(externalSettings.entriesOf(listSetting))));
         Throttle interimRecord = recorded.map(finalRecord::merge).orElse(finalRecord);
         saveIfChanged(throttleContext.cluster(), recorded, interimRecord);
-        throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new).writeSettings(obsolete.applyTo(actualSettings).changesTo(requested.applyTo(externalSettings)));
+        throttleContext
+                .liveCluster()
+                .withAdmin(ThrottleConfigAdmin::new)
+                .writeSettings(obsolete.applyTo(actualSettings).changesTo(requested.applyTo(externalSettings)));
         saveIfChanged(throttleContext.cluster(), Optional.of(interimRecord), finalRecord);
         return rate;
     }
@@ -164,8 +213,8 @@ public class ThrottleManager {
     /** Removes the cluster's recorded throttle, whichever run set it, and verifies the removal. */
     public ThrottleRemoval removeThrottle(ThrottleContext throttleContext) {
         Optional<Throttle> existing = ledger.findThrottle(throttleContext.cluster());
-        return existing.map(recorded -> ledger
-                        .tryWithLock(throttleContext.cluster(), () -> removeThrottleLocked(throttleContext))
+        return existing.map(recorded -> ledger.tryWithLock(
+                                throttleContext.cluster(), () -> removeThrottleLocked(throttleContext))
                         .orElseGet(() -> new ThrottleRemoval(recorded.settings(), List.of())))
                 .orElse(ThrottleRemoval.COMPLETE);
     }
@@ -175,7 +224,9 @@ public class ThrottleManager {
      * ThrottleLedger#tryWithLock}.
      */
     ThrottleRemoval removeThrottleLocked(ThrottleContext throttleContext) {
-        return ledger.findThrottle(throttleContext.cluster()).map(recorded -> removeAndVerify(throttleContext, recorded)).orElse(ThrottleRemoval.COMPLETE);
+        return ledger.findThrottle(throttleContext.cluster())
+                .map(recorded -> removeAndVerify(throttleContext, recorded))
+                .orElse(ThrottleRemoval.COMPLETE);
     }
 
     private ThrottleRemoval removeAndVerify(ThrottleContext throttleContext, Throttle recorded) {
@@ -183,9 +234,12 @@ public class ThrottleManager {
         ThrottleSettings actualSettings = configAdmin.readSettings(recorded.settings(), throttleContext.view());
         // Also remove recorded settings that a broker does not report yet.
         ThrottleSettings externalSettings = recorded.subtractFrom(actualSettings);
-        configAdmin.writeSettings(recorded.filter(actualSettings::contains).applyTo(externalSettings).changesTo(externalSettings));
+        configAdmin.writeSettings(recorded.filter(actualSettings::contains)
+                .applyTo(externalSettings)
+                .changesTo(externalSettings));
         ThrottleSettings readBack = configAdmin.readSettings(recorded.settings(), throttleContext.view());
-        Set<ThrottleSetting> remainingSettings = readBack.changesTo(recorded.subtractFrom(readBack)).keySet();
+        Set<ThrottleSetting> remainingSettings =
+                readBack.changesTo(recorded.subtractFrom(readBack)).keySet();
         if (!remainingSettings.isEmpty()) {
             return new ThrottleRemoval(remainingSettings, List.of());
         }

@@ -18,10 +18,12 @@ final class ThrottleText {
 
     static String format(Throttle throttle) {
         List<String> lines = new ArrayList<>();
-        throttle.entries().forEach((listSetting, ownEntries) -> lines.add(formatSetting(listSetting) + " " + String.join(",", ownEntries)));
+        throttle.entries()
+                .forEach((listSetting, ownEntries) ->
+                        lines.add(formatSetting(listSetting) + " " + String.join(",", ownEntries)));
         throttle.originalRates()
-                .forEach((rateSetting, value) ->
-                        lines.add(formatSetting(rateSetting) + value.map(" "::concat).orElse("")));
+                .forEach((rateSetting, value) -> lines.add(
+                        formatSetting(rateSetting) + value.map(" "::concat).orElse("")));
         return String.join("\n", lines);
     }
 

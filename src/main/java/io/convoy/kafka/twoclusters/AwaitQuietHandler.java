@@ -33,8 +33,9 @@ class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
 
     @Override
     public Outcome advance(AwaitQuiet step, StepContext context) {
-        Map<PartitionId, LogSpan> logs =
-                connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readLogSpans();
+        Map<PartitionId, LogSpan> logs = connections
+                .getTopicAdminForSide(context.cluster(), step.datacenter())
+                .readLogSpans();
         EndOffsets endOffsets = EndOffsets.observe(step.datacenter(), logs, Set.of(), context);
         Duration quietTime = endOffsets.quietDuration(context.now());
         if (quietTime.compareTo(step.apart()) >= 0) {
@@ -47,8 +48,8 @@ class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
         return Outcome.waiting(
                 changedTopics.isEmpty()
                         ? quietText
-                        : "Producers still write to " + step.datacenter() + ": topics " + MigrationBlocker.abbreviateList(changedTopics)
-                                + ". " + quietText,
+                        : "Producers still write to " + step.datacenter() + ": topics "
+                                + MigrationBlocker.abbreviateList(changedTopics) + ". " + quietText,
                 POLL_INTERVAL);
     }
 }

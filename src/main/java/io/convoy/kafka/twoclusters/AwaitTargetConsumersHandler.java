@@ -36,15 +36,20 @@ class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
 
     @Override
     public Outcome advance(ReadThere step, StepContext context) {
-        List<GroupState> sourceGroups = connections.getTopicAdminForSide(context.cluster(), step.source()).listConsumerGroups();
-        List<GroupState> destinationGroups =
-                connections.getTopicAdminForSide(context.cluster(), step.destination()).listConsumerGroups();
+        List<GroupState> sourceGroups = connections
+                .getTopicAdminForSide(context.cluster(), step.source())
+                .listConsumerGroups();
+        List<GroupState> destinationGroups = connections
+                .getTopicAdminForSide(context.cluster(), step.destination())
+                .listConsumerGroups();
         DestinationInUse.recordIn(context.notes());
-        Map<String, String> problemsByGroup = findGroupProblems(step, sourceGroups, destinationGroups, Subscriptions.find(context.notes()));
+        Map<String, String> problemsByGroup =
+                findGroupProblems(step, sourceGroups, destinationGroups, Subscriptions.find(context.notes()));
         List<String> activeGroups = step.groups().stream()
                 .filter(group -> !problemsByGroup.containsKey(group))
                 .toList();
-        return GroupWaivers.raiseObjections(context, "Not every group reads in " + step.destination(), problemsByGroup, POLL_INTERVAL)
+        return GroupWaivers.raiseObjections(
+                        context, "Not every group reads in " + step.destination(), problemsByGroup, POLL_INTERVAL)
                 .orElseGet(() -> GroupWaivers.completeStep(
                         List.of("Active in " + step.destination() + ", on all their topics: "
                                 + String.join(", ", activeGroups)),
@@ -56,18 +61,23 @@ class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
      * reading in the source, or all topics for which it has offsets if it was never seen reading.
      */
     static Map<String, String> findGroupProblems(
-            ReadThere step, List<GroupState> sourceGroups, List<GroupState> destinationGroups, Subscriptions subscriptions) {
+            ReadThere step,
+            List<GroupState> sourceGroups,
+            List<GroupState> destinationGroups,
+            Subscriptions subscriptions) {
         Map<String, String> problemsByGroup = new TreeMap<>();
         for (String name : step.groups()) {
             GroupState destinationGroup = findGroupOrEmpty(name, destinationGroups);
-            List<String> missingTopics = subscriptions
-                    .topicsByGroup()
-                    .getOrDefault(name, findGroupOrEmpty(name, sourceGroups).topics())
-                    .stream()
-                    .map(topic -> step.prefix() + topic)
-                    .filter(topic -> !destinationGroup.assignedTopics().contains(topic))
-                    .sorted()
-                    .toList();
+            List<String> missingTopics =
+                    subscriptions
+                            .topicsByGroup()
+                            .getOrDefault(
+                                    name, findGroupOrEmpty(name, sourceGroups).topics())
+                            .stream()
+                            .map(topic -> step.prefix() + topic)
+                            .filter(topic -> !destinationGroup.assignedTopics().contains(topic))
+                            .sorted()
+                            .toList();
             if (!destinationGroup.hasMembers()) {
                 problemsByGroup.put(name, "no live member");
             } else if (!missingTopics.isEmpty()) {

@@ -5,8 +5,8 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.plan.model.TwoClusterStep.AwaitWrites;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -35,11 +35,13 @@ class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
 
     @Override
     public Outcome advance(AwaitWrites step, StepContext context, StepMemory<WriteQuiescence> memory) {
-        ConsumptionSnapshot consumption = connections.getTopicAdminForSide(context.cluster(), step.datacenter()).readConsumption();
+        ConsumptionSnapshot consumption = connections
+                .getTopicAdminForSide(context.cluster(), step.datacenter())
+                .readConsumption();
         WriteQuiescence quiescence = WriteQuiescence.observe(consumption, context.now(), memory);
         if (!quiescence.grown().isEmpty()) {
-            return Outcome.done(
-                    "Records arrive in " + step.datacenter() + ", in " + MigrationBlocker.abbreviateList(quiescence.grown()));
+            return Outcome.done("Records arrive in " + step.datacenter() + ", in "
+                    + MigrationBlocker.abbreviateList(quiescence.grown()));
         }
         if (context.confirmation().isPresent()) {
             return Outcome.done("No record arrives in " + step.datacenter() + "; confirmed: "

@@ -1,9 +1,9 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
 import io.convoy.kafka.client.AccessAdmin;
 import io.convoy.kafka.client.AccessRules;
 import io.convoy.kafka.client.KafkaConnections;
@@ -35,12 +35,15 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
 
     @Override
     public Outcome advance(CopyAccess step, StepContext context) {
-        AccessRules sourceRules = connections.getTopicAdminForSide(context.cluster(), step.source())
+        AccessRules sourceRules = connections
+                .getTopicAdminForSide(context.cluster(), step.source())
                 .accessAdmin()
                 .readRules()
-                .withMirroredTopicAcls(MirrorMakerReconciler.mirrorSettingsOf(context.cluster()).prefix());
-        AccessAdmin destination =
-                connections.getTopicAdminForSide(context.cluster(), step.destination()).accessAdmin();
+                .withMirroredTopicAcls(MirrorMakerReconciler.mirrorSettingsOf(context.cluster())
+                        .prefix());
+        AccessAdmin destination = connections
+                .getTopicAdminForSide(context.cluster(), step.destination())
+                .accessAdmin();
         MissingAccess missing = MissingAccess.of(sourceRules, destination.readRules());
         if (missing.hasAutomaticChanges()) {
             addMissingRules(missing, destination);
@@ -57,10 +60,11 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
                     + Plurals.format(sourceRules.users().size(), "SCRAM user"));
         }
         return context.confirmation()
-                .<Outcome>map(
-                        confirmation -> Outcome.done(String.join(". ", manualActions) + "; confirmed that this may stay so: " + confirmation))
+                .<Outcome>map(confirmation -> Outcome.done(
+                        String.join(". ", manualActions) + "; confirmed that this may stay so: " + confirmation))
                 .orElseGet(() -> Outcome.waiting(
-                        String.join(". ", manualActions) + ", or confirm this step if they are not needed", OPERATOR_POLL_INTERVAL));
+                        String.join(". ", manualActions) + ", or confirm this step if they are not needed",
+                        OPERATOR_POLL_INTERVAL));
     }
 
     private static void addMissingRules(MissingAccess missing, AccessAdmin destination) {

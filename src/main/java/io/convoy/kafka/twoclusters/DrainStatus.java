@@ -1,11 +1,11 @@
 package io.convoy.kafka.twoclusters;
 
-import io.convoy.execution.run.Progress;
 import io.convoy.base.Plurals;
+import io.convoy.execution.run.Progress;
 import io.convoy.kafka.client.LogReader;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,14 +44,15 @@ public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<Parti
     /** Lists the topics with a partition whose records no group has read to the end. */
     public Set<String> listUnreadTopics() {
         Map<String, List<String>> groupsByTopic = new HashMap<>();
-        consumption.groups().forEach(group -> group.topics()
-                .forEach(topic ->
-                        groupsByTopic.computeIfAbsent(topic, ignored -> new ArrayList<>()).add(group.name())));
+        consumption.groups().forEach(group -> group.topics().forEach(topic -> groupsByTopic
+                .computeIfAbsent(topic, ignored -> new ArrayList<>())
+                .add(group.name())));
         return consumption.logs().entrySet().stream()
                 .filter(log -> !log.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(partition -> groupsByTopic.getOrDefault(partition.topic(), List.of()).stream()
-                        .allMatch(group -> lagByGroup.getOrDefault(group, Map.of()).containsKey(partition)))
+                        .allMatch(group ->
+                                lagByGroup.getOrDefault(group, Map.of()).containsKey(partition)))
                 .map(PartitionId::topic)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -70,7 +71,8 @@ public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<Parti
                 .collect(Collectors.toMap(GroupState::name, group -> describeLag(group, totalLag(group))));
     }
 
-    private static Map<PartitionId, Long> computeLagByPartition(LogReader logReader, ConsumptionSnapshot consumption, GroupState group) {
+    private static Map<PartitionId, Long> computeLagByPartition(
+            LogReader logReader, ConsumptionSnapshot consumption, GroupState group) {
         Map<PartitionId, Long> lagByPartition = new TreeMap<>();
         consumption.findUnreadPartitions(group).forEach((partition, position) -> {
             long end = consumption.logSpanOf(partition).end();
@@ -90,7 +92,8 @@ public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<Parti
             parts.add(new Progress.Part(group.name(), describeLag(group, groupLag), fractionRead(group, groupLag)));
         }
         return new Progress(
-                lagByGroup.size() + " of " + consumption.groups().size() + " groups have records to read, " + totalRemaining + " in all",
+                lagByGroup.size() + " of " + consumption.groups().size() + " groups have records to read, "
+                        + totalRemaining + " in all",
                 OptionalDouble.empty(),
                 parts);
     }

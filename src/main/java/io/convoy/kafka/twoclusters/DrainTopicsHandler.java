@@ -1,11 +1,11 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
@@ -42,7 +42,8 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
     public Outcome advance(DrainTopics step, StepContext context) {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
         DrainStatus drain = DrainStatus.of(admin, admin.readConsumption());
-        Duration quietTime = EndOffsets.observe(step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context)
+        Duration quietTime = EndOffsets.observe(
+                        step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context)
                 .quietDuration(context.now());
         Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
         if (lags.isEmpty()) {
@@ -54,9 +55,12 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                             POLL_INTERVAL);
         }
         if (context.now().isBefore(context.attemptStarted().plus(EXPECTED_DRAIN_TIME))) {
-            drain.consumption().groups().stream().filter(GroupState::hasMembers).forEach(group -> lags.remove(group.name()));
+            drain.consumption().groups().stream()
+                    .filter(GroupState::hasMembers)
+                    .forEach(group -> lags.remove(group.name()));
         }
-        return GroupWaivers.raiseObjections(context, "Groups have not read " + step.datacenter() + " to its end", lags, POLL_INTERVAL)
+        return GroupWaivers.raiseObjections(
+                        context, "Groups have not read " + step.datacenter() + " to its end", lags, POLL_INTERVAL)
                 .orElseGet(() -> new Outcome.Waiting(drain.toProgress(), POLL_INTERVAL));
     }
 

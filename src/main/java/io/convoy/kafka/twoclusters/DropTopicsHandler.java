@@ -1,11 +1,11 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.TwoClusterStep.DropTopics;
 import jakarta.inject.Singleton;
@@ -34,17 +34,20 @@ class DropTopicsHandler implements StatelessHandler<DropTopics> {
     @Override
     public Outcome advance(DropTopics step, StepContext context) {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context.cluster(), step.destination());
-        Set<String> topicsToDelete =
-                destination.listTopics().stream().map(TopicDefinition::name).collect(Collectors.toCollection(TreeSet::new));
-        // Topics that exist only in the destination are deleted together with its brokers.
-        Set<String> sourceTopics = connections.getTopicAdminForSide(context.cluster(), step.source()).listTopics().stream()
+        Set<String> topicsToDelete = destination.listTopics().stream()
                 .map(TopicDefinition::name)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
+        // Topics that exist only in the destination are deleted together with its brokers.
+        Set<String> sourceTopics =
+                connections.getTopicAdminForSide(context.cluster(), step.source()).listTopics().stream()
+                        .map(TopicDefinition::name)
+                        .collect(Collectors.toSet());
         topicsToDelete.retainAll(sourceTopics);
         if (topicsToDelete.isEmpty()) {
             return Outcome.done("None of the " + sourceTopics.size() + " topics is in " + step.destination());
         }
         destination.deleteTopics(topicsToDelete);
-        return Outcome.waiting(Plurals.format(topicsToDelete.size(), "topic is", "topics are") + " being deleted", POLL_INTERVAL);
+        return Outcome.waiting(
+                Plurals.format(topicsToDelete.size(), "topic is", "topics are") + " being deleted", POLL_INTERVAL);
     }
 }

@@ -2,9 +2,9 @@ package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +51,8 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
             TopicEnd topicEnd = previous.map(note -> note.topics().get(name))
                     .filter(topic -> topic.end() == end)
                     .orElseGet(() -> new TopicEnd(end, context.now(), false));
-            topics.put(name, new TopicEnd(end, topicEnd.since(), topicEnd.wasDrained() || drainedTopics.contains(name)));
+            topics.put(
+                    name, new TopicEnd(end, topicEnd.since(), topicEnd.wasDrained() || drainedTopics.contains(name)));
         });
         EndOffsets updated = new EndOffsets(previous.map(EndOffsets::firstRead).orElse(context.now()), topics);
         if (!previous.equals(Optional.of(updated))) {
@@ -80,7 +81,9 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
     }
 
     public boolean wasDrained(String topic) {
-        return Optional.ofNullable(topics.get(topic)).filter(TopicEnd::wasDrained).isPresent();
+        return Optional.ofNullable(topics.get(topic))
+                .filter(TopicEnd::wasDrained)
+                .isPresent();
     }
 
     /** Returns whether none of the topics has ever received a record. */

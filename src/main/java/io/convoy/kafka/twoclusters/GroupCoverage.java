@@ -39,9 +39,11 @@ record GroupCoverage(List<String> covered, Map<String, String> problemsByGroup, 
             Set<String> missingTopics = new TreeSet<>(group.assignedTopics());
             missingTopics.removeAll(destinationGroup.assignedTopics());
             if (missingTopics.isEmpty()) {
-                covered.add(group.name() + ": " + group.members() + " members here, " + destinationGroup.members() + " there");
+                covered.add(group.name() + ": " + group.members() + " members here, " + destinationGroup.members()
+                        + " there");
             } else {
-                problemsByGroup.put(group.name(), "does not read " + MigrationBlocker.abbreviateList(missingTopics) + " there");
+                problemsByGroup.put(
+                        group.name(), "does not read " + MigrationBlocker.abbreviateList(missingTopics) + " there");
             }
         }
     }

@@ -1,11 +1,11 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.plan.model.TwoClusterStep.LeaveGroups;
@@ -35,14 +35,15 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
     @Override
     public Outcome advance(LeaveGroups step, StepContext context) {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
-        Map<String, String> activeGroups = describeActiveGroups(admin.listConsumerGroups(), admin.listNonConsumerGroups());
+        Map<String, String> activeGroups =
+                describeActiveGroups(admin.listConsumerGroups(), admin.listNonConsumerGroups());
         return GroupWaivers.raiseObjections(
                         context,
                         "Remove the addresses of " + step.datacenter() + " from the groups that still read there",
                         activeGroups,
                         POLL_INTERVAL)
-                .orElseGet(() ->
-                        GroupWaivers.completeStep(List.of("No group has an active member in " + step.datacenter()), activeGroups));
+                .orElseGet(() -> GroupWaivers.completeStep(
+                        List.of("No group has an active member in " + step.datacenter()), activeGroups));
     }
 
     static Map<String, String> describeActiveGroups(List<GroupState> groups, List<NonConsumerGroup> nonConsumerGroups) {
@@ -50,7 +51,9 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
         groups.stream()
                 .filter(GroupState::hasMembers)
                 .forEach(group -> active.put(group.name(), Plurals.format(group.members(), "member")));
-        nonConsumerGroups.stream().filter(NonConsumerGroup::hasMembers).forEach(group -> active.put(group.name(), "has members"));
+        nonConsumerGroups.stream()
+                .filter(NonConsumerGroup::hasMembers)
+                .forEach(group -> active.put(group.name(), "has members"));
         return active;
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.TwoClusterStep.MakeTopics;
@@ -40,7 +40,10 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
     public Outcome advance(MakeTopics step, StepContext context) {
         DestinationInUse.recordIn(context.notes());
         List<TopicDefinition> desiredTopics = TopicDiff.listDesiredTopics(
-                connections.getTopicAdminForSide(context.cluster(), step.source()).listTopics(), step);
+                connections
+                        .getTopicAdminForSide(context.cluster(), step.source())
+                        .listTopics(),
+                step);
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context.cluster(), step.destination());
         int brokerCount = destination.readLiveBrokers().ids().size();
         TopicDiff diff = TopicDiff.of(desiredTopics, destination.listTopics(), brokerCount);
@@ -61,7 +64,8 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
 
     private static void applyChanges(TopicDiff diff, TopicAndGroupAdmin destination) {
         if (!diff.toCreate().isEmpty()) {
-            destination.createTopics(diff.toCreate().stream().limit(TOPICS_PER_REQUEST).toList());
+            destination.createTopics(
+                    diff.toCreate().stream().limit(TOPICS_PER_REQUEST).toList());
             return;
         }
         if (!diff.toGrow().isEmpty()) {
@@ -72,7 +76,8 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
         }
     }
 
-    private static String[] buildEvidence(MakeTopics step, List<TopicDefinition> desiredTopics, TopicDiff diff, int brokerCount) {
+    private static String[] buildEvidence(
+            MakeTopics step, List<TopicDefinition> desiredTopics, TopicDiff diff, int brokerCount) {
         List<String> reducedTopics = desiredTopics.stream()
                 .filter(topic -> topic.replicationFactor() > brokerCount)
                 .map(TopicDefinition::name)
@@ -92,7 +97,8 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
                                         + MigrationBlocker.abbreviateList(reducedTopics),
                         diff.unsupportedKeys().isEmpty()
                                 ? ""
-                                : "Settings that its version does not support: " + MigrationBlocker.abbreviateList(diff.unsupportedKeys()))
+                                : "Settings that its version does not support: "
+                                        + MigrationBlocker.abbreviateList(diff.unsupportedKeys()))
                 .filter(line -> !line.isEmpty())
                 .toArray(String[]::new);
     }

@@ -25,10 +25,12 @@ public final class MirrorBacklog {
             long tolerance) {
         Map<PartitionId, Long> backlog = new TreeMap<>();
         logs.forEach((partition, log) -> {
-            long fromOffset = Math.max(log.start(), copiedOffsets.apply(partition).orElse(0L));
+            long fromOffset =
+                    Math.max(log.start(), copiedOffsets.apply(partition).orElse(0L));
             // MirrorMaker does not copy the transaction markers at the end, and never records their offsets.
             if (log.lagFrom(fromOffset) > tolerance
-                    && (log.lagFrom(fromOffset) > DrainStatus.MAX_MARKER_OFFSETS || !source.hasNoRecordsBetween(partition, fromOffset, log.end()))) {
+                    && (log.lagFrom(fromOffset) > DrainStatus.MAX_MARKER_OFFSETS
+                            || !source.hasNoRecordsBetween(partition, fromOffset, log.end()))) {
                 backlog.put(partition, log.lagFrom(fromOffset));
             }
         });

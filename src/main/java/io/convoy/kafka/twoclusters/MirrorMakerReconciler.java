@@ -106,14 +106,17 @@ public class MirrorMakerReconciler {
                 .map(node -> NodeOrder.of(cluster, startStep, node))
                 .toList();
         Map<String, ProvisionState> stoppedWorkers = new LinkedHashMap<>();
-        workers.forEach(
-                worker -> stoppedWorkers.put(worker.node(), provisionerOf.apply(cluster).provide(worker)));
+        workers.forEach(worker ->
+                stoppedWorkers.put(worker.node(), provisionerOf.apply(cluster).provide(worker)));
         stoppedWorkers.values().removeIf(ProvisionState.Present.class::isInstance);
         if (stoppedWorkers.isEmpty()) {
-            return failureReader.apply(cluster).map(failure -> restartIfDue(failure, cluster, findFailedWorkers(failure, workers), now));
+            return failureReader
+                    .apply(cluster)
+                    .map(failure -> restartIfDue(failure, cluster, findFailedWorkers(failure, workers), now));
         }
         // The worker has stopped, so the operator must not be asked again to stop it.
-        lastRestarts.computeIfPresent(cluster.name(), (name, lastRestart) -> new LastRestart(lastRestart.at(), List.of()));
+        lastRestarts.computeIfPresent(
+                cluster.name(), (name, lastRestart) -> new LastRestart(lastRestart.at(), List.of()));
         String detail = stoppedWorkers.entrySet().stream()
                 .map(worker -> "MirrorMaker " + worker.getKey() + " is not running" + describeRemedy(worker.getValue()))
                 .collect(Collectors.joining(". "));
@@ -143,7 +146,10 @@ public class MirrorMakerReconciler {
 
     static Optional<MirrorFailure> readLatestFailure(Cluster cluster, KafkaConnections connections) {
         TwoClusterMigration migration = toMigration(cluster);
-        return connections.getTopicAdminForSide(cluster, migration.destination()).mirrorReader(migration.source()).findLatestFailure();
+        return connections
+                .getTopicAdminForSide(cluster, migration.destination())
+                .mirrorReader(migration.source())
+                .findLatestFailure();
     }
 
     static MirrorSettings mirrorSettingsOf(Cluster cluster) {
@@ -157,14 +163,19 @@ public class MirrorMakerReconciler {
     private MirrorProblem restartIfDue(MirrorFailure failure, Cluster cluster, List<NodeOrder> workers, Instant now) {
         LastRestart lastRestart = lastRestarts.getOrDefault(cluster.name(), new LastRestart(Instant.EPOCH, List.of()));
         boolean isNewFailure = !failure.failedAt().isBefore(lastRestart.at());
-        if (!now.isBefore(lastRestart.at().plus(isNewFailure ? backoff : backoff.multipliedBy(STALE_FAILURE_BACKOFF_FACTOR)))) {
+        if (!now.isBefore(
+                lastRestart.at().plus(isNewFailure ? backoff : backoff.multipliedBy(STALE_FAILURE_BACKOFF_FACTOR)))) {
             lastRestart = new LastRestart(
-                    now, workers.stream().map(provisionerOf.apply(cluster)::stop).toList());
+                    now,
+                    workers.stream().map(provisionerOf.apply(cluster)::stop).toList());
             lastRestarts.put(cluster.name(), lastRestart);
         }
         String detail = "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
                 + ". Convoy restarts MirrorMaker every " + DurationText.format(backoff) + " until it works"
-                + lastRestart.provisionStates().stream().map(MirrorMakerReconciler::describeProvisionState).distinct().collect(Collectors.joining());
+                + lastRestart.provisionStates().stream()
+                        .map(MirrorMakerReconciler::describeProvisionState)
+                        .distinct()
+                        .collect(Collectors.joining());
         return MirrorProblem.of(detail, lastRestart.provisionStates());
     }
 

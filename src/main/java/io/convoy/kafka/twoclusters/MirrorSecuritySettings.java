@@ -61,7 +61,8 @@ record MirrorSecuritySettings(KafkaConnection connection) {
             String file = secret.key()
                     .map(key -> key + suffix.replace('_', '.'))
                     .orElse(suffix.equals("_user") ? "username" : "password");
-            return new ConfigVariable("${directory:" + directory + ":" + file + "}", "the file " + directory + "/" + file);
+            return new ConfigVariable(
+                    "${directory:" + directory + ":" + file + "}", "the file " + directory + "/" + file);
         }
     }
 
@@ -75,7 +76,10 @@ record MirrorSecuritySettings(KafkaConnection connection) {
         properties.put("security.protocol", security.protocol().name());
         security.mechanism().ifPresent(mechanism -> {
             properties.put("sasl.mechanism", mechanism.toString());
-            properties.put("sasl.jaas.config", ClientSettings.formatJaasConfig(mechanism, credentialVariable("_user"), credentialVariable("_password")));
+            properties.put(
+                    "sasl.jaas.config",
+                    ClientSettings.formatJaasConfig(
+                            mechanism, credentialVariable("_user"), credentialVariable("_password")));
         });
         security.trustStore().ifPresent(store -> putStore(properties, "ssl.truststore", store));
         security.keyStore().ifPresent(store -> {
@@ -88,7 +92,8 @@ record MirrorSecuritySettings(KafkaConnection connection) {
     }
 
     private String credentialVariable(String suffix) {
-        return connection.credentials()
+        return connection
+                .credentials()
                 .map(reference -> ConfigVariable.of(reference, suffix).text())
                 .orElse("");
     }
@@ -133,9 +138,13 @@ record MirrorSecuritySettings(KafkaConnection connection) {
     /** Describes the files and environment variables that must exist on MirrorMaker's machine. */
     public TreeSet<String> listRequiredSecrets() {
         TreeSet<String> requirements = new TreeSet<>();
-        connection.security().mechanism().flatMap(mechanism -> connection.credentials()).ifPresent(reference -> Stream.of(
-                        "_user", "_password")
-                .forEach(suffix -> requirements.add(ConfigVariable.of(reference, suffix).source())));
+        connection
+                .security()
+                .mechanism()
+                .flatMap(mechanism -> connection.credentials())
+                .ifPresent(reference -> Stream.of("_user", "_password")
+                        .forEach(suffix -> requirements.add(
+                                ConfigVariable.of(reference, suffix).source())));
         Stream.of(connection.security().trustStore(), connection.security().keyStore())
                 .flatMap(Optional::stream)
                 .forEach(store -> {

@@ -58,8 +58,9 @@ public record MirrorSettings(TwoClusterMigration migration) {
      * locally.
      */
     public List<PlannedNode> workers() {
-        int workerCount =
-                Math.min(migration.mirrorWorkers().orElse(1), migration.nodes().targetNodes().size());
+        int workerCount = Math.min(
+                migration.mirrorWorkers().orElse(1),
+                migration.nodes().targetNodes().size());
         return IntStream.range(0, workerCount).mapToObj(this::buildWorker).toList();
     }
 
@@ -84,7 +85,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
     }
 
     private boolean hasPrefix() {
-        return migration.nodes()
+        return migration
+                .nodes()
                 .cluster()
                 .target()
                 .map(MigrationTarget::clients)
@@ -98,7 +100,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
 
     /** Describes the files and environment variables that a worker needs to log in to both clusters. */
     public TreeSet<String> listRequiredSecrets() {
-        TreeSet<String> requirements = new MirrorSecuritySettings(connectionTo(migration.source())).listRequiredSecrets();
+        TreeSet<String> requirements =
+                new MirrorSecuritySettings(connectionTo(migration.source())).listRequiredSecrets();
         requirements.addAll(new MirrorSecuritySettings(connectionTo(migration.destination())).listRequiredSecrets());
         return requirements;
     }
@@ -109,8 +112,10 @@ public record MirrorSettings(TwoClusterMigration migration) {
         String flowPrefix = sourceAlias + "->" + targetAlias + ".";
         Map<String, String> properties = new TreeMap<>();
         properties.put("clusters", sourceAlias + ", " + targetAlias);
-        properties.put(sourceAlias + ".bootstrap.servers", connectionTo(sourceAlias).bootstrap());
-        properties.put(targetAlias + ".bootstrap.servers", connectionTo(targetAlias).bootstrap());
+        properties.put(
+                sourceAlias + ".bootstrap.servers", connectionTo(sourceAlias).bootstrap());
+        properties.put(
+                targetAlias + ".bootstrap.servers", connectionTo(targetAlias).bootstrap());
         properties.putAll(new MirrorSecuritySettings(connectionTo(sourceAlias)).buildProperties(sourceAlias));
         properties.putAll(new MirrorSecuritySettings(connectionTo(targetAlias)).buildProperties(targetAlias));
         properties.putAll(MirrorSecuritySettings.buildProviderProperties(properties));
@@ -210,8 +215,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
     }
 
     private void putReplicationFactors(Map<String, String> properties) {
-        String replicas =
-                String.valueOf(Math.min(REPLICAS, migration.nodes().targetNodes().size()));
+        String replicas = String.valueOf(
+                Math.min(REPLICAS, migration.nodes().targetNodes().size()));
         for (String key : new String[] {
             "replication.factor",
             "checkpoints.topic.replication.factor",

@@ -1,14 +1,14 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.MirrorOffsets;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.plan.model.TwoClusterStep.MirrorTopics;
@@ -45,21 +45,27 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         DestinationInUse.recordIn(context.notes());
         TopicAndGroupAdmin source = connections.getTopicAdminForSide(context.cluster(), step.source());
         Map<PartitionId, LogSpan> logs = source.readLogSpans();
-        MirrorOffsets copiedOffsets = connections.getTopicAdminForSide(context.cluster(), step.destination())
+        MirrorOffsets copiedOffsets = connections
+                .getTopicAdminForSide(context.cluster(), step.destination())
                 .mirrorReader(step.source())
                 .readOffsets();
-        Map<PartitionId, Long> backlog = MirrorBacklog.findBacklog(logs, copiedOffsets::findCopiedOffset, source, step.behind());
+        Map<PartitionId, Long> backlog =
+                MirrorBacklog.findBacklog(logs, copiedOffsets::findCopiedOffset, source, step.behind());
         boolean requiresFullCopy = step.behind() == 0;
         // Unless everything is copied, MirrorMaker must also be healthy: later steps rely on it to copy the remaining
         // records.
-        Optional<MirrorMakerReconciler.MirrorProblem> problem =
-                backlog.isEmpty() && requiresFullCopy ? Optional.empty() : reconciler.reconcile(context.cluster(), context.now());
+        Optional<MirrorMakerReconciler.MirrorProblem> problem = backlog.isEmpty() && requiresFullCopy
+                ? Optional.empty()
+                : reconciler.reconcile(context.cluster(), context.now());
         if (backlog.isEmpty() && problem.isEmpty()) {
             return Outcome.done("MirrorMaker has copied all " + logs.size() + " partitions of " + step.source()
-                    + (requiresFullCopy ? " to their ends" : " except for " + step.behind() + " records of each at most"));
+                    + (requiresFullCopy
+                            ? " to their ends"
+                            : " except for " + step.behind() + " records of each at most"));
         }
         Progress progress = toProgress(logs, backlog);
-        return problem.map(mirrorProblem -> mirrorProblem.toOutcome(progress.appendDetail(mirrorProblem.detail()), POLL_INTERVAL))
+        return problem.map(mirrorProblem ->
+                        mirrorProblem.toOutcome(progress.appendDetail(mirrorProblem.detail()), POLL_INTERVAL))
                 .orElseGet(() -> new Outcome.Waiting(progress, POLL_INTERVAL));
     }
 
@@ -67,8 +73,8 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         Map<String, Long> backlogByTopic = new TreeMap<>();
         backlog.forEach((partition, lag) -> backlogByTopic.merge(partition.topic(), lag, Long::sum));
         List<Progress.Part> parts = new ArrayList<>();
-        backlogByTopic.forEach((topic, lag) ->
-                parts.add(new Progress.Part(topic, Plurals.format(lag, "record") + " to copy", OptionalDouble.empty())));
+        backlogByTopic.forEach((topic, lag) -> parts.add(
+                new Progress.Part(topic, Plurals.format(lag, "record") + " to copy", OptionalDouble.empty())));
         long totalOffsets =
                 logs.values().stream().mapToLong(log -> log.end() - log.start()).sum();
         long lag = backlog.values().stream().mapToLong(Long::longValue).sum();

@@ -2,9 +2,9 @@ package io.convoy.kafka.twoclusters;
 
 import io.convoy.base.Digest;
 import io.convoy.base.Plurals;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +32,22 @@ record OffsetTranslation(List<String> translatedGroups, Map<String, String> miss
                     .orElseGet(() -> new GroupState(group.name(), 0, Set.of(), Map.of()));
             long requiredCount = listPartitionsToTranslate(source, group).size();
             long missingCount = listPartitionsToTranslate(source, group).stream()
-                    .filter(partition -> !destinationGroup.committed().containsKey(toMirroredPartition(partition, prefix)))
+                    .filter(partition ->
+                            !destinationGroup.committed().containsKey(toMirroredPartition(partition, prefix)))
                     .count();
             offsets.append(destinationGroup.name()).append(destinationGroup.committed());
             if (missingCount > 0) {
-                missingByGroup.put(group.name(), "no translated offset in " + missingCount + " of " + requiredCount + " partitions");
+                missingByGroup.put(
+                        group.name(),
+                        "no translated offset in " + missingCount + " of " + requiredCount + " partitions");
             } else if (requiredCount > 0) {
-                translatedGroups.add(group.name() + ": continues in " + Plurals.format(requiredCount, "partition") + ", with "
-                        + countRedeliveredRecords(source, destination, group, destinationGroup, prefix) + " records that it has already read");
+                translatedGroups.add(group.name() + ": continues in " + Plurals.format(requiredCount, "partition")
+                        + ", with " + countRedeliveredRecords(source, destination, group, destinationGroup, prefix)
+                        + " records that it has already read");
             }
         }
-        return new OffsetTranslation(translatedGroups, missingByGroup, Digest.of(offsets.toString()).brief());
+        return new OffsetTranslation(
+                translatedGroups, missingByGroup, Digest.of(offsets.toString()).brief());
     }
 
     static PartitionId toMirroredPartition(PartitionId partition, String prefix) {
@@ -63,12 +68,17 @@ record OffsetTranslation(List<String> translatedGroups, Map<String, String> miss
     }
 
     private static long countRedeliveredRecords(
-            ConsumptionSnapshot source, ConsumptionSnapshot destination, GroupState group, GroupState destinationGroup, String prefix) {
+            ConsumptionSnapshot source,
+            ConsumptionSnapshot destination,
+            GroupState group,
+            GroupState destinationGroup,
+            String prefix) {
         return listPartitionsToTranslate(source, group).stream()
                 .mapToLong(partition -> {
                     PartitionId mirrored = toMirroredPartition(partition, prefix);
                     long sourceLag = source.logSpanOf(partition).lagFrom(group.committedOffset(partition));
-                    long destinationLag = destination.logSpanOf(mirrored).lagFrom(destinationGroup.committedOffset(mirrored));
+                    long destinationLag =
+                            destination.logSpanOf(mirrored).lagFrom(destinationGroup.committedOffset(mirrored));
                     return Math.max(0, destinationLag - sourceLag);
                 })
                 .sum();

@@ -58,8 +58,8 @@ record TopicDiff(
         Map<String, String> settings = new TreeMap<>(source);
         String limit = settings.remove("message.timestamp.difference.max.ms");
         if (limit != null) {
-            MirrorSettings.NO_TIMESTAMP_LIMITS.forEach(
-                    (key, unlimited) -> settings.merge(key, limit, (newLimit, oldLimit) -> newLimit.equals(unlimited) ? oldLimit : newLimit));
+            MirrorSettings.NO_TIMESTAMP_LIMITS.forEach((key, unlimited) -> settings.merge(
+                    key, limit, (newLimit, oldLimit) -> newLimit.equals(unlimited) ? oldLimit : newLimit));
         }
         return settings;
     }
@@ -82,8 +82,8 @@ record TopicDiff(
 
     private void compareTopic(TopicDefinition desired, TopicDefinition actual) {
         if (actual.partitions() > desired.partitions()) {
-            conflicts.add(desired.name() + " has " + actual.partitions() + " partitions there and " + desired.partitions()
-                    + " in the source");
+            conflicts.add(desired.name() + " has " + actual.partitions() + " partitions there and "
+                    + desired.partitions() + " in the source");
         } else if (actual.partitions() < desired.partitions()) {
             toGrow.put(desired.name(), desired.partitions());
         }

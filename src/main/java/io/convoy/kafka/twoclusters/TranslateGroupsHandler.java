@@ -6,8 +6,8 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.ConsumptionSnapshot;
+import io.convoy.kafka.model.GroupState;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -64,15 +64,20 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
         return checkTranslatedOffsets(step, context, memory);
     }
 
-    private Outcome checkTranslatedOffsets(TranslateGroups step, StepContext context, StepMemory<OffsetStability> memory) {
-        ConsumptionSnapshot source = connections.getTopicAdminForSide(context.cluster(), step.source()).readConsumption();
-        ConsumptionSnapshot destination =
-                connections.getTopicAdminForSide(context.cluster(), step.destination()).readConsumption();
+    private Outcome checkTranslatedOffsets(
+            TranslateGroups step, StepContext context, StepMemory<OffsetStability> memory) {
+        ConsumptionSnapshot source = connections
+                .getTopicAdminForSide(context.cluster(), step.source())
+                .readConsumption();
+        ConsumptionSnapshot destination = connections
+                .getTopicAdminForSide(context.cluster(), step.destination())
+                .readConsumption();
         AwaitTargetConsumersHandler.Subscriptions.recordAssignments(source.groups(), context.notes());
         List<GroupState> unwaivedGroups = source.groups().stream()
                 .filter(group -> !GroupWaivers.isWaived(group.name(), context))
                 .toList();
-        OffsetTranslation translation = OffsetTranslation.of(new ConsumptionSnapshot(source.logs(), unwaivedGroups), destination, step.prefix());
+        OffsetTranslation translation = OffsetTranslation.of(
+                new ConsumptionSnapshot(source.logs(), unwaivedGroups), destination, step.prefix());
         OffsetStability stability = memory.get()
                 .filter(previous -> previous.offsets().equals(translation.digest()))
                 .orElseGet(() -> new OffsetStability(translation.digest(), context.now()));
@@ -93,11 +98,16 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
      * Waits for missing offsets, and asks the operator after the expected delay. MirrorMaker never translates an offset
      * that lies before the first record it has copied, for example after compaction.
      */
-    private static Outcome awaitMissingOffsets(TranslateGroups step, Map<String, String> missingByGroup, StepContext context) {
+    private static Outcome awaitMissingOffsets(
+            TranslateGroups step, Map<String, String> missingByGroup, StepContext context) {
         String summary = "Groups without offsets in " + step.destination();
         return context.now().isBefore(context.attemptStarted().plus(EXPECTED_DELAY))
                 ? Outcome.waiting(summary + ": " + GroupWaivers.describeGroups(missingByGroup), POLL_INTERVAL)
-                : GroupWaivers.raiseObjections(context, summary + ", which would start there by auto.offset.reset", missingByGroup, POLL_INTERVAL)
+                : GroupWaivers.raiseObjections(
+                                context,
+                                summary + ", which would start there by auto.offset.reset",
+                                missingByGroup,
+                                POLL_INTERVAL)
                         .orElseThrow();
     }
 

@@ -3,9 +3,9 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.BrokerConfiguration;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MigrationNodes;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.plan.model.PlannedNode;
@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param sourceState the state of the running source; empty if it could not be read
  * @param accessFailure the reason why it could not be read, if an operator has to fix it
  */
-public record TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> sourceState, Optional<String> accessFailure) {
+public record TwoClusterMigration(
+        MigrationNodes nodes, Optional<SourceState> sourceState, Optional<String> accessFailure) {
 
     public TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> sourceState) {
         this(nodes, sourceState, Optional.empty());
@@ -29,7 +30,11 @@ public record TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> so
      *
      * @param brokerConfiguration the configuration of the broker with the lowest id
      */
-    public record SourceState(KafkaView view, List<TopicDefinition> topics, ConsumptionSnapshot consumption, BrokerConfiguration brokerConfiguration) {
+    public record SourceState(
+            KafkaView view,
+            List<TopicDefinition> topics,
+            ConsumptionSnapshot consumption,
+            BrokerConfiguration brokerConfiguration) {
 
         public SourceState {
             topics = List.copyOf(topics);
@@ -45,7 +50,10 @@ public record TwoClusterMigration(MigrationNodes nodes, Optional<SourceState> so
         KafkaView view = sourceAdmin.readState();
         BrokerConfiguration brokerConfiguration = BrokerConfiguration.ofFirstBroker(sourceAdmin.readBrokerConfigs(
                 view.brokers().stream().map(KafkaView.LiveBroker::id).toList()));
-        return new TwoClusterMigration(nodes, Optional.of(new SourceState(view, sourceAdmin.listTopics(), sourceAdmin.readConsumption(), brokerConfiguration)));
+        return new TwoClusterMigration(
+                nodes,
+                Optional.of(new SourceState(
+                        view, sourceAdmin.listTopics(), sourceAdmin.readConsumption(), brokerConfiguration)));
     }
 
     /** Returns the configuration of an old broker. */

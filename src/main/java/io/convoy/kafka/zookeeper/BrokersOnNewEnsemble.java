@@ -35,13 +35,16 @@ record BrokersOnNewEnsemble(List<Integer> brokers, String connectString) {
                 brokers.stream().filter(id -> !usesNewEnsemble(liveCluster, id)).toList();
         return misconfiguredBrokers.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Brokers " + misconfiguredBrokers + " have another " + ZOOKEEPER_CONNECT + " than " + connectString
+                : Optional.of("Brokers " + misconfiguredBrokers + " have another " + ZOOKEEPER_CONNECT + " than "
+                        + connectString
                         + ": they would see two different clusters. Correct this setting and restart them");
     }
 
     private boolean usesNewEnsemble(LiveCluster liveCluster, int brokerId) {
-        return Optional.ofNullable(
-                        liveCluster.readBrokerConfig(new BrokerId(brokerId)).settings().get(ZOOKEEPER_CONNECT))
+        return Optional.ofNullable(liveCluster
+                        .readBrokerConfig(new BrokerId(brokerId))
+                        .settings()
+                        .get(ZOOKEEPER_CONNECT))
                 .filter(actualConnect -> splitConnectString(actualConnect).equals(splitConnectString(connectString)))
                 .isPresent();
     }

@@ -26,7 +26,8 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
 
     @Override
     public Outcome advance(CleanMetadata step, StepContext context) {
-        List<Endpoint> newServers = step.servers().stream().map(PlannedServer::parsedEndpoint).toList();
+        List<Endpoint> newServers =
+                step.servers().stream().map(PlannedServer::parsedEndpoint).toList();
         List<Endpoint> oldServers = step.others().stream().map(Endpoint::parse).toList();
         List<String> problems = new SeparationProbe(step.servers(), oldServers, context.run())
                 .collectEvidence()
@@ -45,7 +46,9 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
     private static Outcome deleteExternalZnodes(ZnodeClient znodes, String chroot) {
         List<String> externalPaths = ExternalZnodes.findPaths(znodes, chroot);
         int znodeCount = externalPaths.stream().mapToInt(znodes::countZnodes).sum();
-        List<String> remainingPaths = externalPaths.stream().filter(path -> !znodes.deleteRecursively(path)).toList();
+        List<String> remainingPaths = externalPaths.stream()
+                .filter(path -> !znodes.deleteRecursively(path))
+                .toList();
         return remainingPaths.isEmpty()
                 ? Outcome.done(
                         "The two ensembles are separate: no write in one reaches the other, each reports that it"
@@ -54,6 +57,7 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
                                 ? "No data of other clusters was left to delete"
                                 : znodeCount + " znodes of other clusters deleted, under " + externalPaths,
                         znodes.countZnodes(chroot) + " znodes of the cluster are under " + chroot)
-                : Outcome.waiting("Waiting for sessions of other clusters to expire under " + remainingPaths, POLL_INTERVAL);
+                : Outcome.waiting(
+                        "Waiting for sessions of other clusters to expire under " + remainingPaths, POLL_INTERVAL);
     }
 }

@@ -95,7 +95,8 @@ final class EnsembleAdmin implements AutoCloseable {
      * because they name versions that never exist.
      */
     Optional<MigrationBlocker> checkReconfigurationAllowed() {
-        return runProbe(() -> client.reconfigure((String) null, IMPOSSIBLE_SERVER_ID, null, IMPOSSIBLE_CONFIG_VERSION, new Stat()))
+        return runProbe(() -> client.reconfigure(
+                        (String) null, IMPOSSIBLE_SERVER_ID, null, IMPOSSIBLE_CONFIG_VERSION, new Stat()))
                 .or(() -> runProbe(() -> client.setData(ZooDefs.CONFIG_NODE, new byte[0], IMPOSSIBLE_ZNODE_VERSION)));
     }
 
@@ -111,7 +112,8 @@ final class EnsembleAdmin implements AutoCloseable {
             return Optional.empty();
         } catch (KeeperException e) {
             return Optional.of(toBlocker(e.code())
-                    .orElseThrow(() -> new UnreachableKafkaException("Could not check whether ZooKeeper may be reconfigured", e)));
+                    .orElseThrow(() ->
+                            new UnreachableKafkaException("Could not check whether ZooKeeper may be reconfigured", e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableKafkaException("Interrupted while asking ZooKeeper");

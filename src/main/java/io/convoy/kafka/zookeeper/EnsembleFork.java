@@ -45,7 +45,8 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
     }
 
     /** A new server and its current state. */
-    record ForkServer(PlannedServer server,@JsonProperty("running")  ForkState state) {
+    record ForkServer(
+            PlannedServer server, @JsonProperty("running") ForkState state) {
         boolean hasState(ForkState expected) {
             return state == expected;
         }
@@ -83,15 +84,17 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
     }
 
     ForkAction nextAction() {
-        List<PlannedServer> misconfigured = selectServers(
-                member -> member.hasState(ForkState.MISCONFIGURED) || (member.hasState(ForkState.OBSERVES) && isRestarted(member)));
+        List<PlannedServer> misconfigured = selectServers(member -> member.hasState(ForkState.MISCONFIGURED)
+                || (member.hasState(ForkState.OBSERVES) && isRestarted(member)));
         if (!misconfigured.isEmpty()) {
             return new ForkAction.Correct(misconfigured);
         }
         if (members.stream().allMatch(member -> member.hasState(ForkState.VOTES))) {
             return new ForkAction.Forked();
         }
-        return members.stream().anyMatch(member -> member.hasState(ForkState.VOTES)) ? completeEnsemble() : formFirstQuorum();
+        return members.stream().anyMatch(member -> member.hasState(ForkState.VOTES))
+                ? completeEnsemble()
+                : formFirstQuorum();
     }
 
     private ForkAction completeEnsemble() {
@@ -112,8 +115,8 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
 
     private ForkAction formFirstQuorum() {
         ForkServer anchor = anchor();
-        List<PlannedServer> notYetStopped =
-                selectServers(member -> !member.equals(anchor) && !member.hasState(ForkState.STOPPED) && !isRestarted(member));
+        List<PlannedServer> notYetStopped = selectServers(
+                member -> !member.equals(anchor) && !member.hasState(ForkState.STOPPED) && !isRestarted(member));
         if (!notYetStopped.isEmpty()) {
             // A restarted anchor had already caught up before it was stopped.
             return anchor.hasState(ForkState.OBSERVES) || isRestarted(anchor)
@@ -125,14 +128,18 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         if (anchor.hasState(ForkState.STOPPED)) {
             return new ForkAction.Start(anchor.server());
         }
-        int runningCount = selectServers(member -> !member.hasState(ForkState.STOPPED)).size();
+        int runningCount =
+                selectServers(member -> !member.hasState(ForkState.STOPPED)).size();
         if (runningCount <= members.size() / 2) {
-            return new ForkAction.Start(selectServers(member -> member.hasState(ForkState.STOPPED)).get(0));
+            return new ForkAction.Start(
+                    selectServers(member -> member.hasState(ForkState.STOPPED)).get(0));
         }
         if (isRestarted(anchor)) {
             return awaitLeader();
         }
-        return anchor.hasState(ForkState.OBSERVES) ? new ForkAction.StopAnchor(anchor.server()) : new ForkAction.Stop(anchor.server());
+        return anchor.hasState(ForkState.OBSERVES)
+                ? new ForkAction.StopAnchor(anchor.server())
+                : new ForkAction.Stop(anchor.server());
     }
 
     private ForkAction awaitLeader() {

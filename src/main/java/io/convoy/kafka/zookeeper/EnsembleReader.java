@@ -37,8 +37,10 @@ public final class EnsembleReader {
                 .map(metadata -> buildMigration(cluster, metadata, targets));
     }
 
-    private static ZooKeeperMigration buildMigration(KafkaCluster cluster, KafkaMetadata metadata, List<Endpoint> targets) {
-        EnsembleView ensemble = readEnsemble(metadata.servers(), metadata.chroot().orElse(""));
+    private static ZooKeeperMigration buildMigration(
+            KafkaCluster cluster, KafkaMetadata metadata, List<Endpoint> targets) {
+        EnsembleView ensemble =
+                readEnsemble(metadata.servers(), metadata.chroot().orElse(""));
         PromotionAssessment promotion = PromotionAssessor.assess(metadata, ensemble);
         return new ZooKeeperMigration(
                 cluster.name(),
@@ -58,7 +60,8 @@ public final class EnsembleReader {
         try (ZnodeClient znodes = ZnodeClient.connect(servers)) {
             return ExternalZnodes.findPaths(znodes, chroot.orElse("/")).stream()
                     .filter(path -> znodes.isDeleteProtected(path)
-                            || znodes.listChildren(path).stream().anyMatch(child -> znodes.isDeleteProtected(path + "/" + child)))
+                            || znodes.listChildren(path).stream()
+                                    .anyMatch(child -> znodes.isDeleteProtected(path + "/" + child)))
                     .toList();
         } catch (UnreachableKafkaException e) {
             // An unreachable ensemble is reported by another finding.
@@ -84,7 +87,9 @@ public final class EnsembleReader {
                         .filter(settings -> !settings.isEmpty())
                         .findFirst()
                         .orElse(Map.of()),
-                servingServers.stream().map(server -> readRegistration(server, chroot)).toList());
+                servingServers.stream()
+                        .map(server -> readRegistration(server, chroot))
+                        .toList());
     }
 
     private static EnsembleConfig readMembership(List<Endpoint> servers) {

@@ -42,14 +42,14 @@ public final class ExternalZnodes {
      */
     public static Map<String, Boolean> findOriginals(CleanMetadata step) {
         List<String> externalPaths;
-        try (ZnodeClient newEnsemble =
-                ZnodeClient.connect(step.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
+        try (ZnodeClient newEnsemble = ZnodeClient.connect(
+                step.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
             externalPaths = findPaths(newEnsemble, step.chroot());
         }
         Map<String, Boolean> existsInOldEnsemble = new TreeMap<>();
         if (!externalPaths.isEmpty()) {
-            try (ZnodeClient oldEnsemble =
-                    ZnodeClient.connect(step.others().stream().map(Endpoint::parse).toList())) {
+            try (ZnodeClient oldEnsemble = ZnodeClient.connect(
+                    step.others().stream().map(Endpoint::parse).toList())) {
                 oldEnsemble.sync();
                 externalPaths.stream()
                         .filter(path -> !path.startsWith(SeparationProbe.PROBE_PREFIX))

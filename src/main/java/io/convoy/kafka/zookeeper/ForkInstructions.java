@@ -28,7 +28,8 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
         return askOperator(
                 "Start " + server.node() + " with its new zoo.cfg",
                 instruction,
-                describeConfigReplacement(server) + " Start no other server yet. It serves no requests until a majority, with "
+                describeConfigReplacement(server)
+                        + " Start no other server yet. It serves no requests until a majority, with "
                         + step.servers().get(0).node() + ", has the new file.");
     }
 
@@ -56,7 +57,8 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
 
     Outcome reportNoLeader(List<PlannedServer> servers, Duration waitTime) {
         return askToRestart(
-                joinNames(servers) + " found no leader in " + waitTime.toSeconds() + " s. Most likely a zoo.cfg still has old"
+                joinNames(servers) + " found no leader in " + waitTime.toSeconds()
+                        + " s. Most likely a zoo.cfg still has old"
                         + " server lines, or the quorum and election ports are closed between the new servers",
                 servers);
     }

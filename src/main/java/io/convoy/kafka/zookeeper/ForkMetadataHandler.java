@@ -8,8 +8,8 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.zookeeper.EnsembleFork.ForkServer;
 import io.convoy.kafka.zookeeper.EnsembleFork.ForkAction;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkServer;
 import io.convoy.kafka.zookeeper.EnsembleFork.ForkState;
 import io.convoy.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.plan.model.PlannedServer;
@@ -92,7 +92,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         for (PlannedServer server : step.servers()) {
             ProvisionState state = provisioner.readState(ForkOrders.buildOrder(context.cluster(), step, server));
             ForkServer member = new ForkServer(
-                    server, readForkState(step, server, state, progress.servers().contains(server.id())));
+                    server,
+                    readForkState(step, server, state, progress.servers().contains(server.id())));
             members.add(member);
             if (progress.restarting().equals(Optional.of(server.id())) && !member.hasState(ForkState.OBSERVES)) {
                 progress = progress.withRestarted(server);
@@ -100,8 +101,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         }
         EnsembleFork fork = new EnsembleFork(members, progress.servers());
         if (fork.isAnchorObserving()) {
-            Optional<String> blocker =
-                    new BrokersOnNewEnsemble(step.brokers(), step.connect()).findBlocker(connections.getCluster(context.cluster()));
+            Optional<String> blocker = new BrokersOnNewEnsemble(step.brokers(), step.connect())
+                    .findBlocker(connections.getCluster(context.cluster()));
             if (blocker.isPresent()) {
                 return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
             }
@@ -120,7 +121,11 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     }
 
     private Outcome executeAction(
-            ForkAction nextAction, ForkMetadata step, StepContext context, Provisioner provisioner, StepMemory<ForkProgress> memory) {
+            ForkAction nextAction,
+            ForkMetadata step,
+            StepContext context,
+            Provisioner provisioner,
+            StepMemory<ForkProgress> memory) {
         ForkInstructions instructions = new ForkInstructions(step, context);
         ForkProgress progress = memory.get().orElseThrow();
         if (nextAction instanceof ForkAction.Stop stop) {
@@ -133,14 +138,15 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
             ZnodeClient.catchUp(stop.server().parsedEndpoint());
             ProvisionState state = provisioner.stop(ForkOrders.buildOrder(context.cluster(), step, stop.server()));
             if (state instanceof ProvisionState.ActionRequired) {
-                memory.set(
-                        new ForkProgress(progress.servers(), Optional.of(stop.server().id()), Optional.empty()));
+                memory.set(new ForkProgress(
+                        progress.servers(), Optional.of(stop.server().id()), Optional.empty()));
                 return instructions.askToRestartAnchor(stop.server());
             }
             return toOutcome("Stopping", stop.server(), state);
         }
         if (nextAction instanceof ForkAction.Start start) {
-            ProvisionState state = provisioner.reconfigure(ForkOrders.buildOrder(context.cluster(), step, start.server()));
+            ProvisionState state =
+                    provisioner.reconfigure(ForkOrders.buildOrder(context.cluster(), step, start.server()));
             memory.set(progress.withRestarted(start.server()));
             return state instanceof ProvisionState.ActionRequired action
                     ? instructions.askToStart(start.server(), action.instruction())
@@ -169,8 +175,9 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     private static Outcome awaitBrokers(ForkMetadata step, LiveCluster liveCluster) {
         List<Integer> liveBrokerIds = liveCluster.readLiveBrokers().ids();
-        List<Integer> missingBrokers =
-                step.brokers().stream().filter(id -> !liveBrokerIds.contains(id)).toList();
+        List<Integer> missingBrokers = step.brokers().stream()
+                .filter(id -> !liveBrokerIds.contains(id))
+                .toList();
         return missingBrokers.isEmpty()
                 ? Outcome.done(
                         "The ZooKeeper servers "
@@ -186,7 +193,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      * Determines a server's state. A server whose start was ordered counts as stopped until it answers, so that the
      * anchor is not stopped too early.
      */
-    private static ForkState readForkState(ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
+    private static ForkState readForkState(
+            ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
         if (state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent) {
             return ForkState.STOPPED;
         }
@@ -204,8 +212,9 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      * conf}; the next step then refuses to delete anything.
      */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
-        Set<Integer> members =
-                FourLetterCommands.readMembership(server.parsedEndpoint()).servers().keySet();
+        Set<Integer> members = FourLetterCommands.readMembership(server.parsedEndpoint())
+                .servers()
+                .keySet();
         return !members.isEmpty()
                 && !members.equals(
                         step.servers().stream().map(PlannedServer::id).collect(Collectors.toSet()));

@@ -33,7 +33,9 @@ class ForkOrders implements OrderSource {
                 step.datacenter(),
                 ZooKeeperMigration.SOFTWARE,
                 step.version(),
-                step.servers().stream().map(server -> toPlannedNode(step, server)).toList(),
+                step.servers().stream()
+                        .map(server -> toPlannedNode(step, server))
+                        .toList(),
                 settings);
     }
 

@@ -99,7 +99,8 @@ final class FourLetterCommands {
      */
     static Optional<Set<String>> parseClients(String response) {
         return response.startsWith(" /")
-                ? Optional.of(SESSION_LINE.matcher(response)
+                ? Optional.of(SESSION_LINE
+                        .matcher(response)
                         .results()
                         .map(session -> session.group(1))
                         .collect(Collectors.toCollection(TreeSet::new)))

@@ -31,7 +31,8 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
         Map<PlannedServer, ServerMode> modes = new LinkedHashMap<>();
         step.servers()
                 .forEach(server -> modes.put(
-                        server, FourLetterCommands.readState(server.parsedEndpoint()).mode()));
+                        server,
+                        FourLetterCommands.readState(server.parsedEndpoint()).mode()));
         List<String> notObserving = modes.entrySet().stream()
                 .filter(entry -> entry.getValue() == ServerMode.SILENT || entry.getValue() == ServerMode.LOOKING)
                 .map(entry -> entry.getKey().endpoint())
@@ -48,7 +49,8 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
         modes.forEach((server, mode) -> new ObserverCheck(
                         server,
                         mode,
-                        FourLetterCommands.listAllowedCommands(server.parsedEndpoint(), ZooKeeperSettings.REQUIRED_COMMANDS),
+                        FourLetterCommands.listAllowedCommands(
+                                server.parsedEndpoint(), ZooKeeperSettings.REQUIRED_COMMANDS),
                         FourLetterCommands.readSettings(server.parsedEndpoint()))
                 .addTo(comparison, step.settings().orElse(Map.of())));
         if (comparison.hasCriticalDifferences()) {
@@ -57,9 +59,8 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
         Provisioning.of(context.cluster()).zooKeeperSettings().forEach(comparison::recordDeliberateChange);
         step.servers().forEach(server -> ZnodeClient.catchUp(server.parsedEndpoint()));
         List<String> evidence = new ArrayList<>();
-        evidence.add(
-                "All " + modes.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "
-                        + String.join(", ", step.voters()) + " and have caught up with its leader");
+        evidence.add("All " + modes.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "
+                + String.join(", ", step.voters()) + " and have caught up with its leader");
         evidence.addAll(comparison.evidence());
         return new Outcome.Done(evidence);
     }

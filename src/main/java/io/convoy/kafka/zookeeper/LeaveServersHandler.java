@@ -32,7 +32,8 @@ class LeaveServersHandler implements StatelessHandler<LeaveServers> {
                 .filter(server -> !FourLetterCommands.readState(server).hasMode(ServerMode.SILENT))
                 .toList();
         if (!runningServers.isEmpty()) {
-            return Outcome.waiting("ZooKeeper servers " + runningServers + " are still running: stop them", POLL_INTERVAL);
+            return Outcome.waiting(
+                    "ZooKeeper servers " + runningServers + " are still running: stop them", POLL_INTERVAL);
         }
         List<String> problems =
                 SeparationProbe.readEnsembleState(step.servers(), List.of()).findProblems();
@@ -40,7 +41,9 @@ class LeaveServersHandler implements StatelessHandler<LeaveServers> {
                 ? Outcome.done("The ZooKeeper servers " + listEndpoints(step.leaving()) + " no longer answer; only "
                         + listEndpoints(step.servers()) + " follow the ensemble's leader")
                 : Outcome.waiting(
-                        "Waiting for the ensemble of " + listEndpoints(step.servers()) + ": " + String.join("; ", problems), POLL_INTERVAL);
+                        "Waiting for the ensemble of " + listEndpoints(step.servers()) + ": "
+                                + String.join("; ", problems),
+                        POLL_INTERVAL);
     }
 
     private static List<String> listEndpoints(List<PlannedServer> servers) {

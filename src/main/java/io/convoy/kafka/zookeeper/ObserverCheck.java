@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * @param allowedCommands the commands of {@link ZooKeeperSettings#REQUIRED_COMMANDS} that the server answers
  * @param settings the server's response to {@code conf}
  */
-record ObserverCheck(PlannedServer server, ServerMode serverMode, List<String> allowedCommands, Map<String, String> settings) {
+record ObserverCheck(
+        PlannedServer server, ServerMode serverMode, List<String> allowedCommands, Map<String, String> settings) {
 
     /** Settings for which a value below the planned one rejects the brokers' connections or shortens their sessions. */
     private static final Set<String> CRITICAL_IF_LOWER = Set.of("maxClientCnxns", "maxSessionTimeout");
@@ -42,7 +43,8 @@ record ObserverCheck(PlannedServer server, ServerMode serverMode, List<String> a
             comparison.recordNotChecked(node, "its settings, because it did not answer conf");
             return;
         }
-        comparison.compareSetting(node, "myid", Optional.of(Integer.toString(server.id())), findActualValue("serverId"), true);
+        comparison.compareSetting(
+                node, "myid", Optional.of(Integer.toString(server.id())), findActualValue("serverId"), true);
         SortedSet<Integer> voters = parseMembers(expectedSettings).voters();
         if (!voters.isEmpty()) {
             // An observer that does not know a voter loses the ensemble when that voter becomes leader.
@@ -56,7 +58,8 @@ record ObserverCheck(PlannedServer server, ServerMode serverMode, List<String> a
         for (String key : ZooKeeperSettings.LIMIT_KEYS) {
             String expected = expectedSettings.get(key);
             if (expected != null) {
-                comparison.compareSetting(node, key, Optional.of(expected), findActualValue(key), isTooLow(key, expected));
+                comparison.compareSetting(
+                        node, key, Optional.of(expected), findActualValue(key), isTooLow(key, expected));
             }
         }
         comparison.recordNotChecked(node, "jute.maxbuffer and other system properties, which conf does not report");

@@ -8,8 +8,8 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.KafkaAccessException;
+import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.zookeeper.VotePromotion.ObservedServer;
 import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction;
@@ -50,7 +50,8 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         this.reconfigurer = reconfigurer;
     }
 
-    static void reconfigureAsSuperuser(PromotionAction.Change change, List<Endpoint> servers, SecretReference credentials) {
+    static void reconfigureAsSuperuser(
+            PromotionAction.Change change, List<Endpoint> servers, SecretReference credentials) {
         try (EnsembleAdmin admin = EnsembleAdmin.connect(servers, credentials)) {
             admin.reconfigure(change);
         }
@@ -63,7 +64,8 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
     @Override
     public Outcome advance(PromoteMetadata step, StepContext context) {
-        VotePromotion promotion = new VotePromotion(readMembers(step.servers()), step.settings(), readMembers(step.leaving()));
+        VotePromotion promotion =
+                new VotePromotion(readMembers(step.servers()), step.settings(), readMembers(step.leaving()));
         PromotionAction action = promotion.nextAction();
         if (action instanceof PromotionAction.Change change) {
             return applyChangeIfSafe(change, promotion, step, context.cluster());
@@ -71,11 +73,15 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         if (action instanceof PromotionAction.Refuse refuse) {
             return new Outcome.Blocked(refuse.reason(), BLOCKED_POLL_INTERVAL);
         }
-        return action instanceof PromotionAction.Wait wait ? Outcome.waiting(wait.reason(), POLL_INTERVAL) : completeIfNoClients(step);
+        return action instanceof PromotionAction.Wait wait
+                ? Outcome.waiting(wait.reason(), POLL_INTERVAL)
+                : completeIfNoClients(step);
     }
 
-    private Outcome applyChangeIfSafe(PromotionAction.Change change, VotePromotion promotion, PromoteMetadata step, Cluster cluster) {
-        Optional<String> blocker = new BrokersOnNewEnsemble(step.brokers(), step.connect()).findBlocker(connections.getCluster(cluster));
+    private Outcome applyChangeIfSafe(
+            PromotionAction.Change change, VotePromotion promotion, PromoteMetadata step, Cluster cluster) {
+        Optional<String> blocker =
+                new BrokersOnNewEnsemble(step.brokers(), step.connect()).findBlocker(connections.getCluster(cluster));
         if (blocker.isPresent()) {
             return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
         }
@@ -138,7 +144,8 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
      * Blocks the step while an old server reports a client. A server that does not report its clients is named in the
      * evidence as not checked.
      */
-    static Outcome checkRemainingClients(PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {
+    static Outcome checkRemainingClients(
+            PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {
         Set<String> clients = new TreeSet<>();
         List<PlannedServer> uncheckedServers = new ArrayList<>();
         step.leaving()

@@ -82,7 +82,8 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
         List<MigrationBlocker> blockers = new ArrayList<>();
         if (!membership.unresponsiveServers().isEmpty()) {
             blockers.add(new MigrationBlocker(
-                    "The commands conf and cons are not both answered by " + MigrationBlocker.abbreviateList(membership.unresponsiveServers()),
+                    "The commands conf and cons are not both answered by "
+                            + MigrationBlocker.abbreviateList(membership.unresponsiveServers()),
                     "Allow conf and cons there in 4lw.commands.whitelist."));
         } else if (!membership.hasUniformConfigVersion()) {
             blockers.add(new MigrationBlocker(
@@ -90,7 +91,8 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
                     "Set reconfigEnabled=true on every server of metadata.servers and restart them one by one,"
                             + " the leader last."));
         }
-        if (membership.unresponsiveServers().isEmpty() && !membership.unlistedServerIds().isEmpty()) {
+        if (membership.unresponsiveServers().isEmpty()
+                && !membership.unlistedServerIds().isEmpty()) {
             blockers.add(new MigrationBlocker(
                     "The ensemble has servers that metadata.servers does not name: " + membership.unlistedServerIds(),
                     "Add them there."));
@@ -100,7 +102,8 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
                     "Its votes have weights or groups",
                     "There is no remedy: ZooKeeper cannot change such voters one" + " by one."));
         }
-        if (membership.configs().stream().anyMatch(config -> !config.wildcardServerIds().isEmpty())) {
+        if (membership.configs().stream()
+                .anyMatch(config -> !config.wildcardServerIds().isEmpty())) {
             blockers.add(new MigrationBlocker(
                     "A server names itself 0.0.0.0, and a reconfiguration would pass that address on to all others",
                     "Write its real address into server.N, set quorumListenOnAllIPs=true if it cannot bind that"
@@ -108,7 +111,8 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
         }
         if (!membership.externalPaths().isEmpty()) {
             blockers.add(new MigrationBlocker(
-                    "It holds data that is not this cluster's, under " + MigrationBlocker.abbreviateList(membership.externalPaths()),
+                    "It holds data that is not this cluster's, under "
+                            + MigrationBlocker.abbreviateList(membership.externalPaths()),
                     "Find out who owns it, and delete it if it is not needed."));
         }
         return new PromotionAssessment(toPlannedServers(membership), blockers);

@@ -29,11 +29,13 @@ final class PromotionAssessor {
             return inventoryAssessment;
         }
         if (!view.nonVotingServers().isEmpty()) {
-            return inventoryAssessment.withBlockers(List.of(new MigrationBlocker("Not all of its servers vote", "Start them again.")));
+            return inventoryAssessment.withBlockers(
+                    List.of(new MigrationBlocker("Not all of its servers vote", "Start them again.")));
         }
         PromotionAssessment promotion = PromotionAssessment.fromMembership(readMembership(source));
         return promotion.isPossible()
-                ? promotion.withBlockers(checkSuperuserAccess(source, source.credentials().orElseThrow()))
+                ? promotion.withBlockers(
+                        checkSuperuserAccess(source, source.credentials().orElseThrow()))
                 : promotion;
     }
 
@@ -43,7 +45,8 @@ final class PromotionAssessor {
         List<EnsembleConfig> configs = new ArrayList<>();
         for (Endpoint server : source.servers()) {
             OptionalInt serverId = FourLetterCommands.readServerId(server);
-            if (serverId.isPresent() && FourLetterCommands.readClientAddresses(server).isPresent()) {
+            if (serverId.isPresent()
+                    && FourLetterCommands.readClientAddresses(server).isPresent()) {
                 servers.put(serverId.getAsInt(), server);
                 configs.add(FourLetterCommands.readMembership(server));
             } else {

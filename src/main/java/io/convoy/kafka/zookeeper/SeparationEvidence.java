@@ -30,7 +30,8 @@ record SeparationEvidence(
         Map<String, String> leaderCounters,
         List<Endpoint> serversThatSawProbe) {
 
-    private static final List<String> NON_VOTER_COUNTERS = List.of("zk_synced_observers", "zk_synced_non_voting_followers");
+    private static final List<String> NON_VOTER_COUNTERS =
+            List.of("zk_synced_observers", "zk_synced_non_voting_followers");
 
     SeparationEvidence {
         newServers = List.copyOf(newServers);
@@ -53,7 +54,8 @@ record SeparationEvidence(
                             .map(state -> state.endpoint() + " " + state.mode())
                             .toList());
         }
-        Set<Integer> ids = new TreeSet<>(newServers.stream().map(PlannedServer::id).toList());
+        Set<Integer> ids =
+                new TreeSet<>(newServers.stream().map(PlannedServer::id).toList());
         memberships.stream()
                 .map(config -> config.servers().keySet())
                 .filter(reportedIds -> !reportedIds.equals(ids))
@@ -68,7 +70,8 @@ record SeparationEvidence(
         // ZooKeeper 3.5 has neither of those counters; it counts observers among its followers.
         findLeaderCounter("zk_followers")
                 .filter(count -> !count.equals(expectedFollowers()))
-                .ifPresent(count -> problems.add("its leader has " + count + " learners instead of " + expectedFollowers()));
+                .ifPresent(count ->
+                        problems.add("its leader has " + count + " learners instead of " + expectedFollowers()));
         if (newServers.size() > 1
                 && findLeaderCounter("zk_synced_followers")
                         .filter(count -> count.equals(expectedFollowers()))

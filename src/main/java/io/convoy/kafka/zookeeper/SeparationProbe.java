@@ -17,16 +17,19 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
     static final String PROBE_PREFIX = "/convoy-probe-";
 
     SeparationEvidence collectEvidence() {
-        List<Endpoint> servers = newServers.stream().map(PlannedServer::parsedEndpoint).toList();
+        List<Endpoint> servers =
+                newServers.stream().map(PlannedServer::parsedEndpoint).toList();
         List<Endpoint> serversThatSawProbe = Stream.concat(
-                        findServersSeeingProbe("own", servers, oldServers).stream(), findServersSeeingProbe("other", oldServers, servers).stream())
+                        findServersSeeingProbe("own", servers, oldServers).stream(),
+                        findServersSeeingProbe("other", oldServers, servers).stream())
                 .toList();
         return readEnsembleState(newServers, serversThatSawProbe);
     }
 
     /** Reads the states, memberships and leader counters that the ensemble's servers report. */
     static SeparationEvidence readEnsembleState(List<PlannedServer> newServers, List<Endpoint> serversThatSawProbe) {
-        List<Endpoint> servers = newServers.stream().map(PlannedServer::parsedEndpoint).toList();
+        List<Endpoint> servers =
+                newServers.stream().map(PlannedServer::parsedEndpoint).toList();
         List<ZooKeeperServerState> states =
                 servers.stream().map(FourLetterCommands::readState).toList();
         Map<String, String> leaderCounters = states.stream()
@@ -35,18 +38,25 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
                 .map(leader -> FourLetterCommands.readCounters(leader.endpoint()))
                 .orElse(Map.of());
         return new SeparationEvidence(
-                newServers, servers.stream().map(FourLetterCommands::readMembership).toList(), states, leaderCounters, serversThatSawProbe);
+                newServers,
+                servers.stream().map(FourLetterCommands::readMembership).toList(),
+                states,
+                leaderCounters,
+                serversThatSawProbe);
     }
 
     /**
      * Writes a znode through one group of servers, and returns the servers of the other group that see it after
      * catching up with their leader.
      */
-    private List<Endpoint> findServersSeeingProbe(String side, List<Endpoint> writeServers, List<Endpoint> readServers) {
+    private List<Endpoint> findServersSeeingProbe(
+            String side, List<Endpoint> writeServers, List<Endpoint> readServers) {
         String probePath = PROBE_PREFIX + side + "-" + run;
         try (ZnodeClient znodes = ZnodeClient.connect(writeServers)) {
             znodes.createEphemeral(probePath);
-            return readServers.stream().filter(server -> seesProbe(server, probePath)).toList();
+            return readServers.stream()
+                    .filter(server -> seesProbe(server, probePath))
+                    .toList();
         }
     }
 

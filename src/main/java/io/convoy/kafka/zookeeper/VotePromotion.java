@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param serverEntries their reconfiguration entries, keyed by {@code server.N}
  * @param oldServers the servers that are to lose their vote
  */
-record VotePromotion(List<ObservedServer> newServers, Map<String, String> serverEntries, List<ObservedServer> oldServers) {
+record VotePromotion(
+        List<ObservedServer> newServers, Map<String, String> serverEntries, List<ObservedServer> oldServers) {
 
     VotePromotion {
         newServers = List.copyOf(newServers);
@@ -93,8 +94,9 @@ record VotePromotion(List<ObservedServer> newServers, Map<String, String> server
 
     private Optional<PromotionAction> findRefusal(ObservedServer leader, EnsembleConfig config) {
         if (config.version() < 0) {
-            return Optional.of(new PromotionAction.Refuse("Server " + leader.server().endpoint()
-                    + ", the leader, does not answer the command conf: allow it in 4lw.commands.whitelist"));
+            return Optional.of(
+                    new PromotionAction.Refuse("Server " + leader.server().endpoint()
+                            + ", the leader, does not answer the command conf: allow it in 4lw.commands.whitelist"));
         }
         Set<Integer> unknownServers = new TreeSet<>(config.servers().keySet());
         allServers().forEach(member -> unknownServers.remove(member.id()));
@@ -109,21 +111,24 @@ record VotePromotion(List<ObservedServer> newServers, Map<String, String> server
         Optional<PromotionAction> waitForNewServer = newServers.stream()
                 .filter(member -> !member.isServing())
                 .findFirst()
-                .map(member -> new PromotionAction.Wait("Server " + member.server().endpoint() + ", a new voter, is "
-                        + member.mode() + ": votes change only when it serves requests"));
+                .map(member ->
+                        new PromotionAction.Wait("Server " + member.server().endpoint() + ", a new voter, is "
+                                + member.mode() + ": votes change only when it serves requests"));
         return waitForNewServer.or(() -> allServers().stream()
-                .filter(member ->
-                        newServers.contains(member) || member.isIn(config.servers().keySet()))
+                .filter(member -> newServers.contains(member)
+                        || member.isIn(config.servers().keySet()))
                 .filter(member -> member.isServing() && member.config().version() != config.version())
                 .findFirst()
-                .map(member -> new PromotionAction.Wait("Server " + member.server().endpoint()
-                        + " has not taken over the ensemble's configuration yet. If this lasts, check that its"
-                        + " reconfigEnabled is true and that it answers the command conf")));
+                .map(member ->
+                        new PromotionAction.Wait("Server " + member.server().endpoint()
+                                + " has not taken over the ensemble's configuration yet. If this lasts, check that its"
+                                + " reconfigEnabled is true and that it answers the command conf")));
     }
 
     private PromotionAction planVoteChange(EnsembleConfig config) {
-        Optional<ObservedServer> nextNewVoter =
-                newServers.stream().filter(member -> !member.isIn(config.voters())).findFirst();
+        Optional<ObservedServer> nextNewVoter = newServers.stream()
+                .filter(member -> !member.isIn(config.voters()))
+                .findFirst();
         if (nextNewVoter.isPresent()) {
             return addVoter(nextNewVoter.get(), config);
         }
@@ -139,13 +144,16 @@ record VotePromotion(List<ObservedServer> newServers, Map<String, String> server
         voters.add(member.id());
         String key = "server." + member.id();
         return requireMajorityUp(
-                voters, new PromotionAction.Change(config.version(), Optional.of(key + "=" + serverEntries.get(key)), Optional.empty()));
+                voters,
+                new PromotionAction.Change(
+                        config.version(), Optional.of(key + "=" + serverEntries.get(key)), Optional.empty()));
     }
 
     private PromotionAction removeVoter(ObservedServer member, EnsembleConfig config) {
         Set<Integer> voters = config.voters();
         voters.remove(member.id());
-        return requireMajorityUp(voters, new PromotionAction.Change(config.version(), Optional.empty(), Optional.of(member.id())));
+        return requireMajorityUp(
+                voters, new PromotionAction.Change(config.version(), Optional.empty(), Optional.of(member.id())));
     }
 
     private PromotionAction requireMajorityUp(Set<Integer> voters, PromotionAction.Change change) {
@@ -154,8 +162,8 @@ record VotePromotion(List<ObservedServer> newServers, Map<String, String> server
                 .count();
         return 2 * servingCount > voters.size()
                 ? change
-                : new PromotionAction.Refuse("After the next change the voters would be " + voters + ", of which only " + servingCount
-                        + " are up, which is no majority: start the others again");
+                : new PromotionAction.Refuse("After the next change the voters would be " + voters + ", of which only "
+                        + servingCount + " are up, which is no majority: start the others again");
     }
 
     private List<ObservedServer> allServers() {

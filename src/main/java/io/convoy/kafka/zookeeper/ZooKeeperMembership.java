@@ -46,7 +46,8 @@ final class ZooKeeperMembership implements NodeMembershipCheck {
         List<Endpoint> oldServers = cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
                 .map(KafkaMetadata::servers)
                 .orElse(List.of());
-        List<Endpoint> newServers = cluster.target().map(MigrationTarget::zookeeperServers).orElse(List.of());
+        List<Endpoint> newServers =
+                cluster.target().map(MigrationTarget::zookeeperServers).orElse(List.of());
         return Stream.concat(oldServers.stream(), newServers.stream())
                 .filter(server -> !retiringHosts.contains(server.host()))
                 .toList();

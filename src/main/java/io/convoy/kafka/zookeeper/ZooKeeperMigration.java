@@ -47,7 +47,11 @@ public record ZooKeeperMigration(
     }
 
     public ZooKeeperMigration(
-            ClusterName cluster, KafkaMetadata source, List<Endpoint> targets, EnsembleView ensemble, PromotionAssessment promotion) {
+            ClusterName cluster,
+            KafkaMetadata source,
+            List<Endpoint> targets,
+            EnsembleView ensemble,
+            PromotionAssessment promotion) {
         this(cluster, source, targets, ensemble, promotion, List.of(), Map.of());
     }
 
@@ -126,7 +130,8 @@ public record ZooKeeperMigration(
     private Map<String, String> buildServerEntries(String role) {
         Map<String, String> entries = new TreeMap<>();
         for (PlannedServer server : newServers()) {
-            Map.Entry<String, String> entry = ensemble.config().buildServerEntry(server.id(), server.parsedEndpoint(), role);
+            Map.Entry<String, String> entry =
+                    ensemble.config().buildServerEntry(server.id(), server.parsedEndpoint(), role);
             entries.put(entry.getKey(), entry.getValue());
         }
         return entries;

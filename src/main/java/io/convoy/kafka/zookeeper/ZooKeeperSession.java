@@ -48,7 +48,8 @@ final class ZooKeeperSession {
             connected.get(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             close(client);
-            throw new UnreachableKafkaException("ZooKeeper at " + connectString + " does not serve clients at the moment");
+            throw new UnreachableKafkaException(
+                    "ZooKeeper at " + connectString + " does not serve clients at the moment");
         } catch (InterruptedException e) {
             close(client);
             Thread.currentThread().interrupt();

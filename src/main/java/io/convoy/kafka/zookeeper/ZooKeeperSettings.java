@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param targetSettings the ZooKeeper settings in {@code target.settings}
  * @param takesOverVotes whether the servers get their votes by reconfiguration instead of a fork
  */
-public record ZooKeeperSettings(Map<String, String> sourceSettings, Map<String, String> targetSettings, boolean takesOverVotes) {
+public record ZooKeeperSettings(
+        Map<String, String> sourceSettings, Map<String, String> targetSettings, boolean takesOverVotes) {
 
     static final String WHITELIST = "4lw.commands.whitelist";
 
@@ -28,7 +29,8 @@ public record ZooKeeperSettings(Map<String, String> sourceSettings, Map<String, 
             List.of("tickTime", "initLimit", "syncLimit", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout");
 
     /** A server in a quorum does not start without these. The values are those of ZooKeeper's {@code zoo_sample.cfg}. */
-    private static final Map<String, String> DEFAULT_TIMING = Map.of("tickTime", "2000", "initLimit", "10", "syncLimit", "5");
+    private static final Map<String, String> DEFAULT_TIMING =
+            Map.of("tickTime", "2000", "initLimit", "10", "syncLimit", "5");
 
     private static final Pattern RESERVED_KEYS = Pattern.compile(
             "(server\\.|group|weight).*|peerType|clientPort|dynamicConfigFile|standaloneEnabled|reconfigEnabled|node\\.id");
@@ -72,7 +74,8 @@ public record ZooKeeperSettings(Map<String, String> sourceSettings, Map<String, 
     /** Returns a blocker for each entry of {@code target.settings} with which the migration cannot work. */
     public List<MigrationBlocker> findBlockers() {
         List<MigrationBlocker> blockers = new ArrayList<>();
-        new TreeMap<>(targetSettings).forEach((key, value) -> checkTargetSetting(key, value).ifPresent(blockers::add));
+        new TreeMap<>(targetSettings)
+                .forEach((key, value) -> checkTargetSetting(key, value).ifPresent(blockers::add));
         return blockers;
     }
 
@@ -84,7 +87,8 @@ public record ZooKeeperSettings(Map<String, String> sourceSettings, Map<String, 
                     "Remove it. Hosts and client ports come from target.zookeeperServers."));
         }
         if (LIMIT_KEYS.contains(key) && !value.matches(key.equals("maxClientCnxns") ? "\\d{1,9}" : "[1-9]\\d{0,8}")) {
-            return Optional.of(new MigrationBlocker(messagePrefix + " to '" + value + "'.", "Write a positive whole number."));
+            return Optional.of(
+                    new MigrationBlocker(messagePrefix + " to '" + value + "'.", "Write a positive whole number."));
         }
         if (key.equals(WHITELIST) && !allowsRequiredCommands(value)) {
             return Optional.of(new MigrationBlocker(

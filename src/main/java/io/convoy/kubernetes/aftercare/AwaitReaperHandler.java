@@ -3,8 +3,8 @@ package io.convoy.kubernetes.aftercare;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.KubernetesStep.AwaitReaper;
@@ -35,8 +35,10 @@ final class AwaitReaperHandler implements StatelessHandler<AwaitReaper> {
     @Override
     public Outcome advance(AwaitReaper step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            Resource cluster =
-                    KubernetesSides.of(context.cluster(), kubernetesClients).target().requireCluster().resource();
+            Resource cluster = KubernetesSides.of(context.cluster(), kubernetesClients)
+                    .target()
+                    .requireCluster()
+                    .resource();
             List<String> reaperStatuses = cluster.entriesAt("status", "datacenters").entrySet().stream()
                     .flatMap(datacenter -> datacenter
                             .getValue()

@@ -1,15 +1,15 @@
 package io.convoy.kubernetes.aftercare;
 
 import io.convoy.base.Digest;
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
-import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
@@ -49,7 +49,8 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
     @Override
     public Outcome advance(BackUpDatacenter step, StepContext context, StepMemory<BackupFailures> memory) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
             int failureCount = memory.get().map(BackupFailures::count).orElse(0);
             // A backup name must be unique among all datacenters that share a storage bucket.

@@ -3,11 +3,11 @@ package io.convoy.kubernetes.aftercare;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
-import io.convoy.kubernetes.client.ApiErrorPolicy;
-import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.Release;
 import io.convoy.plan.model.KubernetesStep.ReportReleases;
@@ -43,7 +43,9 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
     @Override
     public Outcome advance(ReportReleases step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesApi sourceApi = KubernetesSides.of(context.cluster(), kubernetesClients).source().api();
+            KubernetesApi sourceApi = KubernetesSides.of(context.cluster(), kubernetesClients)
+                    .source()
+                    .api();
             return new Outcome.Done(step.releases().stream()
                     .map(release -> "The Helm release " + release + " " + describeRelease(sourceApi, release))
                     .toList());
@@ -66,6 +68,8 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
         boolean hasDeployment = api.isAllowed(new RbacPermission("list", ResourceKind.DEPLOYMENT, namespace))
                 && api.list(ResourceKind.DEPLOYMENT, namespace).stream()
                         .anyMatch(deployment -> deployment.helmRelease().equals(Optional.of(release)));
-        return hasDeployment ? stillInstalled : "may be left; Convoy may not read Helm's records. Look with: helm status " + helmArguments;
+        return hasDeployment
+                ? stillInstalled
+                : "may be left; Convoy may not read Helm's records. Look with: helm status " + helmArguments;
     }
 }

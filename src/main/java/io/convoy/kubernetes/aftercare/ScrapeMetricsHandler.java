@@ -5,11 +5,11 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.ApiErrorPolicy;
-import io.convoy.kubernetes.client.PodHttpClient;
 import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.client.PodHttpClient;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import jakarta.inject.Singleton;
@@ -48,8 +48,8 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
         return ApiErrorPolicy.runPoll(() -> {
             Map<String, String> resultsByPod =
                     new TreeMap<>(memory.get().map(ScrapeResults::byPod).orElse(Map.of()));
-            Map<String, Endpoint> pods =
-                    listMetricsEndpoints(KubernetesSides.of(context.cluster(), kubernetesClients).target());
+            Map<String, Endpoint> pods = listMetricsEndpoints(
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target());
             pods.entrySet().stream()
                     .filter(pod -> !resultsByPod.containsKey(pod.getKey()))
                     .findFirst()

@@ -21,7 +21,9 @@ public final class ApiErrorPolicy {
             return poll.get();
         } catch (KubernetesException e) {
             String reason = String.valueOf(e.getMessage());
-            return e.isPermanent() ? new Outcome.Blocked(reason, BLOCKED_RETRY_INTERVAL) : Outcome.waiting(reason, RETRY_INTERVAL);
+            return e.isPermanent()
+                    ? new Outcome.Blocked(reason, BLOCKED_RETRY_INTERVAL)
+                    : Outcome.waiting(reason, RETRY_INTERVAL);
         }
     }
 }

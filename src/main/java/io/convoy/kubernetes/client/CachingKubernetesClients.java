@@ -54,7 +54,8 @@ final class CachingKubernetesClients implements KubernetesClients {
     }
 
     private static Fabric8KubernetesApi openClient(KubernetesAccess access) {
-        String displayName = access.context().map(context -> "context " + context).orElse(LOCAL_CLUSTER_NAME);
+        String displayName =
+                access.context().map(context -> "context " + context).orElse(LOCAL_CLUSTER_NAME);
         try {
             Config config = new ConfigBuilder(loadConfig(access))
                     .withConnectionTimeout(TIMEOUT_MILLIS)
@@ -65,7 +66,8 @@ final class CachingKubernetesClients implements KubernetesClients {
                     .withHttp2Disable(true)
                     .build();
             return new Fabric8KubernetesApi(
-                    displayName, new KubernetesClientBuilder().withConfig(config).build());
+                    displayName,
+                    new KubernetesClientBuilder().withConfig(config).build());
         } catch (KubernetesClientException e) {
             throw new KubernetesException(
                     "Kubernetes (" + displayName + ") cannot be reached: its kubeconfig is not valid", true);

@@ -81,7 +81,8 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     @Override
     public void apply(ResourceKind kind, Resource manifest) {
         GenericKubernetesResource item = JSON.convertValue(manifest.tree(), GenericKubernetesResource.class);
-        execute(kind.kindName() + " " + manifest.namespace() + "/" + manifest.name(), () -> resourcesIn(kind, manifest.namespace())
+        execute(kind.kindName() + " " + manifest.namespace() + "/" + manifest.name(), () -> resourcesIn(
+                        kind, manifest.namespace())
                 .resource(item)
                 .fieldManager(FIELD_MANAGER)
                 .forceConflicts()
@@ -114,7 +115,9 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
         RbacPermission requiredPermission = new RbacPermission("get", ResourceKind.PORT_FORWARD, namespace);
         if (!isAllowed(requiredPermission)) {
             throw new KubernetesException(
-                    "Kubernetes (" + displayName + ") does not allow Convoy to " + requiredPermission + ": see k8s/rbac", true);
+                    "Kubernetes (" + displayName + ") does not allow Convoy to " + requiredPermission
+                            + ": see k8s/rbac",
+                    true);
         }
         return execute(
                 "pod " + pod,
@@ -181,14 +184,18 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
                 ? e.getStatus().getMessage()
                 : rootCauseMessage(e);
         return switch (e.getCode()) {
-            case -1, 0 -> new KubernetesException("Kubernetes (" + displayName + ") does not answer: " + serverMessage, false);
+            case -1, 0 ->
+                new KubernetesException("Kubernetes (" + displayName + ") does not answer: " + serverMessage, false);
             case 401 ->
                 new KubernetesException(
-                        "Kubernetes (" + displayName + ") does not accept Convoy's login: renew the token of its kubeconfig",
+                        "Kubernetes (" + displayName
+                                + ") does not accept Convoy's login: renew the token of its kubeconfig",
                         false);
             case 403 ->
                 new KubernetesException(
-                        "Kubernetes (" + displayName + ") does not allow Convoy to use " + subject + ": " + serverMessage, true);
+                        "Kubernetes (" + displayName + ") does not allow Convoy to use " + subject + ": "
+                                + serverMessage,
+                        true);
             case NOT_FOUND ->
                 new KubernetesException(
                         "Kubernetes (" + displayName + ") does not know " + subject
@@ -196,7 +203,8 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
                         true);
             default ->
                 new KubernetesException(
-                        "Kubernetes (" + displayName + ") answered " + e.getCode() + " about " + subject + ": " + serverMessage,
+                        "Kubernetes (" + displayName + ") answered " + e.getCode() + " about " + subject + ": "
+                                + serverMessage,
                         isPermanentError(e.getCode(), serverMessage));
         };
     }

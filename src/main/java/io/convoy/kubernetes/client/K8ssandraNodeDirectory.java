@@ -87,13 +87,16 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
     private <T> Stream<T> queryBothSides(Cluster cluster, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
         Stream<Access> accessSettings =
                 Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream());
-        return accessSettings.flatMap(access -> access.kubernetes().stream())
+        return accessSettings
+                .flatMap(access -> access.kubernetes().stream())
                 .flatMap(access -> querySide(cluster, access, query).stream());
     }
 
-    private <T> List<T> querySide(Cluster cluster, KubernetesAccess access, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
+    private <T> List<T> querySide(
+            Cluster cluster, KubernetesAccess access, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
         try {
-            return query.apply(new KubernetesSides.KubernetesSide(access, kubernetesClients.getApi(access))).toList();
+            return query.apply(new KubernetesSides.KubernetesSide(access, kubernetesClients.getApi(access)))
+                    .toList();
         } catch (KubernetesException e) {
             LOG.debugf("The nodes of %s are not known from Kubernetes: %s", cluster.name(), e.getMessage());
             return List.of();

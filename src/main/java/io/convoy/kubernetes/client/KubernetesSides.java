@@ -39,7 +39,8 @@ public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
          * @throws KubernetesException if it does not exist
          */
         public K8ssandraCluster requireCluster() {
-            return findCluster().orElseThrow(() -> new KubernetesException("There is no K8ssandraCluster " + location, true));
+            return findCluster()
+                    .orElseThrow(() -> new KubernetesException("There is no K8ssandraCluster " + location, true));
         }
 
         /**
@@ -50,8 +51,8 @@ public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
         public K8ssandraDatacenter requireDatacenter(String name) {
             return requireCluster()
                     .findDatacenter(name)
-                    .orElseThrow(() ->
-                            new KubernetesException("The K8ssandraCluster " + location + " has no datacenter " + name, true));
+                    .orElseThrow(() -> new KubernetesException(
+                            "The K8ssandraCluster " + location + " has no datacenter " + name, true));
         }
 
         /** Lists the datacenter's pods that currently have an address. */
@@ -69,15 +70,18 @@ public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
     /** Opens both sides from the inventory. Rejects a cluster that lacks Kubernetes access settings for either side. */
     public static KubernetesSides of(Cluster cluster, KubernetesClients kubernetesClients) {
         KubernetesAccess sourceAccess = requireKubernetesAccess(cluster, cluster.access(), "/access/kubernetes");
-        KubernetesAccess targetAccess =
-                requireKubernetesAccess(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
-        return new KubernetesSides(new KubernetesSide(sourceAccess, kubernetesClients.getApi(sourceAccess)), new KubernetesSide(targetAccess, kubernetesClients.getApi(targetAccess)));
+        KubernetesAccess targetAccess = requireKubernetesAccess(
+                cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
+        return new KubernetesSides(
+                new KubernetesSide(sourceAccess, kubernetesClients.getApi(sourceAccess)),
+                new KubernetesSide(targetAccess, kubernetesClients.getApi(targetAccess)));
     }
 
     /** Rejects a cluster whose inventory entry lacks Kubernetes access settings for the source or the target. */
     public static void requireAccessSettings(Cluster cluster) {
         requireKubernetesAccess(cluster, cluster.access(), "/access/kubernetes");
-        requireKubernetesAccess(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
+        requireKubernetesAccess(
+                cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
     }
 
     private static KubernetesAccess requireKubernetesAccess(Cluster cluster, Optional<Access> access, String pointer) {

@@ -82,13 +82,15 @@ public final class PodHttpClient {
     }
 
     private static Buffer decodeSecretEntry(Resource secret, String key) {
-        return Buffer.buffer(Base64.getDecoder().decode(secret.textAt("data", key).orElse("")));
+        return Buffer.buffer(
+                Base64.getDecoder().decode(secret.textAt("data", key).orElse("")));
     }
 
     /** Sends a request without a body. The path may include a query string. */
     public PodResponse send(String method, Endpoint pod, String path) {
         try {
-            HttpURLConnection connection = openConnection(URI.create((tls.isPresent() ? "https://" : "http://") + pod + path));
+            HttpURLConnection connection =
+                    openConnection(URI.create((tls.isPresent() ? "https://" : "http://") + pod + path));
             try {
                 connection.setRequestMethod(method);
                 int status = connection.getResponseCode();

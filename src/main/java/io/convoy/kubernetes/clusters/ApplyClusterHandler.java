@@ -5,8 +5,8 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
@@ -55,7 +55,8 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
     public Outcome advance(ApplyCluster step, StepContext context, StepMemory<AppliedManifest> memory) {
         return ApiErrorPolicy.runPoll(() -> {
             Resource manifest = new Resource(step.manifest());
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
             Optional<K8ssandraCluster> existing = side.api()
                     .find(ResourceKind.K8SSANDRA_CLUSTER, manifest.namespace(), manifest.name())
                     .map(K8ssandraCluster::new);
@@ -92,15 +93,16 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
             totalNodes += planned.size();
         }
         cluster.rebuildingDatacenter()
-                .ifPresent(
-                        datacenter -> pendingReasons.add(datacenter + ": its operator is still running its own rebuild"));
+                .ifPresent(datacenter ->
+                        pendingReasons.add(datacenter + ": its operator is still running its own rebuild"));
         String error = cluster.error()
                 .map(message -> "; k8ssandra-operator says: " + message)
                 .orElse("");
         if (!pendingReasons.isEmpty()) {
             // The progress stops at 90 %, because a datacenter becomes ready some time after its last node has started.
             double fraction = 0.9 * startedNodes / Math.max(1, totalNodes);
-            return new Outcome.Waiting(Progress.of(String.join("; ", pendingReasons) + error, fraction, parts), POLL_INTERVAL);
+            return new Outcome.Waiting(
+                    Progress.of(String.join("; ", pendingReasons) + error, fraction, parts), POLL_INTERVAL);
         }
         return Outcome.done(
                 "The operators of " + cluster.name() + " report every datacenter as ready",

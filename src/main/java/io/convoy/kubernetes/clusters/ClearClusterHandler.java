@@ -1,11 +1,11 @@
 package io.convoy.kubernetes.clusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.base.Plurals;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
@@ -42,7 +42,8 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
     @Override
     public Outcome advance(ClearCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).source();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).source();
             if (side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name()).isPresent()) {
                 return waitForOperators(step);
             }

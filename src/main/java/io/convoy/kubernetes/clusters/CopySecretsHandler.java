@@ -3,8 +3,8 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -39,7 +39,8 @@ final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
 
     @Override
     public Outcome advance(CopySecrets step, StepContext context) {
-        return ApiErrorPolicy.runPoll(() -> copySecrets(step, KubernetesSides.of(context.cluster(), kubernetesClients)));
+        return ApiErrorPolicy.runPoll(
+                () -> copySecrets(step, KubernetesSides.of(context.cluster(), kubernetesClients)));
     }
 
     private static Outcome copySecrets(CopySecrets step, KubernetesSides sides) {
@@ -76,7 +77,9 @@ final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
     }
 
     private static boolean hasSameData(Optional<Resource> sourceSecret, Resource targetSecret) {
-        return sourceSecret.filter(secret -> secret.childAt("data").equals(targetSecret.childAt("data"))).isPresent();
+        return sourceSecret
+                .filter(secret -> secret.childAt("data").equals(targetSecret.childAt("data")))
+                .isPresent();
     }
 
     private static Resource buildCopy(Resource secret, KubernetesSides.KubernetesSide side) {

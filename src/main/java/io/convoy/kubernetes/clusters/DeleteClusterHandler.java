@@ -4,8 +4,8 @@ import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
@@ -37,7 +37,8 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
     @Override
     public Outcome advance(DeleteCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
             List<Resource> remaining = listRemainingResources(step.name(), side);
             if (remaining.isEmpty()) {
                 return Outcome.done("Nothing is left of the K8ssandraCluster " + step.name());
@@ -46,7 +47,10 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                     .filter(resource -> resource.textAt("kind").equals(java.util.Optional.of("K8ssandraCluster")))
                     .filter(resource -> !resource.isBeingDeleted())
                     .forEach(resource -> side.api()
-                            .delete(ResourceKind.K8SSANDRA_CLUSTER, side.location().namespace(), step.name()));
+                            .delete(
+                                    ResourceKind.K8SSANDRA_CLUSTER,
+                                    side.location().namespace(),
+                                    step.name()));
             BegunDeletion.save(context.notes(), context.step(), context.now());
             return Outcome.waiting(
                     "Deleting " + step.name() + ": "

@@ -3,8 +3,8 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -41,19 +41,28 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
     @Override
     public Outcome advance(DetachCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
             Optional<Resource> existing = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
             if (existing.isEmpty()) {
                 return Outcome.giveUp("There is no K8ssandraCluster " + step.name() + " on the new side any more");
             }
             Resource cluster = existing.get();
             List<String> externalDatacenters = cluster.textsAt("spec", EXTERNAL_DATACENTERS);
-            if (!externalDatacenters.isEmpty() || !cluster.textsAt("spec", "cassandra", ADDITIONAL_SEEDS).isEmpty()) {
-                side.api().patch(ResourceKind.K8SSANDRA_CLUSTER, side.location().namespace(), step.name(), buildDetachPatch());
-                return Outcome.waiting("Took " + String.join(", ", externalDatacenters) + " out of " + step.name(), POLL_INTERVAL);
+            if (!externalDatacenters.isEmpty()
+                    || !cluster.textsAt("spec", "cassandra", ADDITIONAL_SEEDS).isEmpty()) {
+                side.api()
+                        .patch(
+                                ResourceKind.K8SSANDRA_CLUSTER,
+                                side.location().namespace(),
+                                step.name(),
+                                buildDetachPatch());
+                return Outcome.waiting(
+                        "Took " + String.join(", ", externalDatacenters) + " out of " + step.name(), POLL_INTERVAL);
             }
             int generation = cluster.intAt("metadata", "generation").orElse(0);
-            int observedGeneration = cluster.intAt("status", "observedGeneration").orElse(generation);
+            int observedGeneration =
+                    cluster.intAt("status", "observedGeneration").orElse(generation);
             return observedGeneration < generation
                     ? Outcome.waiting(
                             "k8ssandra-operator has not seen the change of " + step.name() + " yet", POLL_INTERVAL)

@@ -5,8 +5,8 @@ import static java.util.Collections.singletonMap;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -36,8 +36,8 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
 
     @Override
     public Outcome advance(KeepVolumes step, StepContext context) {
-        return ApiErrorPolicy.runPoll(
-                () -> annotateDatacenters(step, KubernetesSides.of(context.cluster(), kubernetesClients).source()));
+        return ApiErrorPolicy.runPoll(() -> annotateDatacenters(
+                step, KubernetesSides.of(context.cluster(), kubernetesClients).source()));
     }
 
     private static Outcome annotateDatacenters(KeepVolumes step, KubernetesSides.KubernetesSide side) {
@@ -62,7 +62,8 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
         List<String> datacenterNames = step.datacenters();
         return Outcome.done(
                 step.kept()
-                        ? "The volumes of " + String.join(", ", datacenterNames) + " stay if their resources are deleted"
+                        ? "The volumes of " + String.join(", ", datacenterNames)
+                                + " stay if their resources are deleted"
                         : "The volumes of " + String.join(", ", datacenterNames)
                                 + " are deleted with their resources, as before");
     }

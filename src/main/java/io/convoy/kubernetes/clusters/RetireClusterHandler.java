@@ -3,8 +3,8 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -40,7 +40,8 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
     @Override
     public Outcome advance(RetireCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).source();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).source();
             Optional<Resource> cluster = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
             if (cluster.isEmpty() || cluster.get().isBeingDeleted()) {
                 return Outcome.done("The K8ssandraCluster " + step.name() + " is marked for deletion");

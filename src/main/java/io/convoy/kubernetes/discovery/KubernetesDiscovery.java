@@ -47,7 +47,8 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         OPTION_KEYS.forEach(unknownKeys::remove);
         if (!unknownKeys.isEmpty()) {
             throw Refusal.invalidAt(
-                    "/access/" + unknownKeys.first(), "Kubernetes is reached by " + String.join(", ", OPTION_KEYS) + " only");
+                    "/access/" + unknownKeys.first(),
+                    "Kubernetes is reached by " + String.join(", ", OPTION_KEYS) + " only");
         }
         try {
             return readFleet(accessOptions);
@@ -66,7 +67,8 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         if (discovered.isEmpty() || api.supportsKind(ResourceKind.K8SSANDRA_CLUSTER)) {
             api.list(ResourceKind.K8SSANDRA_CLUSTER, namespace).stream()
                     .flatMap(resource -> ResourceImporter.importClusters(resource.tree(), ImportFormat.K8SSANDRA)
-                            .map(cluster -> withKubernetesAccess(cluster, toKubernetesAccess(accessOptions, resource.namespace(), resource.name()))))
+                            .map(cluster -> withKubernetesAccess(
+                                    cluster, toKubernetesAccess(accessOptions, resource.namespace(), resource.name()))))
                     .forEach(discovered::add);
         }
         if (discovered.isEmpty()) {
@@ -76,7 +78,8 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         return new Fleet(Fleet.DEFAULT_NAME, discovered);
     }
 
-    private static KubernetesAccess toKubernetesAccess(Map<String, String> accessOptions, String namespace, String cluster) {
+    private static KubernetesAccess toKubernetesAccess(
+            Map<String, String> accessOptions, String namespace, String cluster) {
         return new KubernetesAccess(
                 Optional.ofNullable(accessOptions.get("kubeconfig")).map(SecretReference::new),
                 Optional.ofNullable(accessOptions.get("context")),
@@ -88,7 +91,12 @@ final class KubernetesDiscovery implements PlatformDiscovery {
 
     private static Cluster withKubernetesAccess(Cluster cluster, KubernetesAccess location) {
         Access access = new Access(
-                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), NodeRoute.DIRECT, Optional.of(location));
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeRoute.DIRECT,
+                Optional.of(location));
         return new CassandraCluster(cluster.profile(), cluster.datacenters(), Optional.of(access), Optional.empty());
     }
 }

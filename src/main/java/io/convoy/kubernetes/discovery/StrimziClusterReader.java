@@ -30,8 +30,9 @@ final class StrimziClusterReader {
     }
 
     List<Cluster> readClusters() {
-        Optional<StrimziKinds> kinds =
-                KINDS_NEWEST_FIRST.stream().filter(candidate -> api.supportsKind(candidate.cluster())).findFirst();
+        Optional<StrimziKinds> kinds = KINDS_NEWEST_FIRST.stream()
+                .filter(candidate -> api.supportsKind(candidate.cluster()))
+                .findFirst();
         return kinds.map(this::readClusters).orElse(List.of());
     }
 
@@ -39,7 +40,8 @@ final class StrimziClusterReader {
         List<Resource> pools = listIfAllowed(kinds.pool());
         return listIfAllowed(kinds.cluster()).stream()
                 .flatMap(kafka -> importCluster(
-                        kafka, pools.stream().filter(pool -> isPoolOf(kafka, pool)).toList()))
+                        kafka,
+                        pools.stream().filter(pool -> isPoolOf(kafka, pool)).toList()))
                 .toList();
     }
 

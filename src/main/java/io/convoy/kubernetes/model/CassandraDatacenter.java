@@ -43,8 +43,8 @@ public record CassandraDatacenter(Resource resource) {
     public List<PodNode> nodes() {
         List<PodNode> nodes = new ArrayList<>();
         resource.entriesAt("status", "nodeStatuses").forEach((pod, status) -> status.textAt("ip")
-                .ifPresent(address ->
-                        nodes.add(new PodNode(pod, address, status.textAt("rack").orElse("default")))));
+                .ifPresent(address -> nodes.add(
+                        new PodNode(pod, address, status.textAt("rack").orElse("default")))));
         nodes.sort(java.util.Comparator.comparing(PodNode::pod));
         return nodes;
     }
@@ -59,7 +59,9 @@ public record CassandraDatacenter(Resource resource) {
         if (observedGeneration != 0 && observedGeneration < generation) {
             return Optional.of("its operator has not seen the latest change yet");
         }
-        if (resource.findCondition("Valid").flatMap(validCondition -> validCondition.textAt("status")).equals(Optional.of("False"))) {
+        if (resource.findCondition("Valid")
+                .flatMap(validCondition -> validCondition.textAt("status"))
+                .equals(Optional.of("False"))) {
             return Optional.of("cass-operator cannot carry it out: "
                     + resource.findCondition("Valid")
                             .flatMap(validCondition -> validCondition.textAt("message"))

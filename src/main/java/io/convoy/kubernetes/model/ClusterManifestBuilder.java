@@ -20,7 +20,8 @@ import java.util.Map;
  * @param sourceCluster the existing K8ssandraCluster
  * @param location the namespace and name of the new resource
  */
-public record ClusterManifestBuilder(K8ssandraCluster sourceCluster, List<DatacenterSpecBuilder> datacenters, KubernetesAccess location) {
+public record ClusterManifestBuilder(
+        K8ssandraCluster sourceCluster, List<DatacenterSpecBuilder> datacenters, KubernetesAccess location) {
 
     private static final String RESET_PROGRESS_OPTION = "-Dcassandra.reset_bootstrap_progress=";
 
@@ -36,23 +37,28 @@ public record ClusterManifestBuilder(K8ssandraCluster sourceCluster, List<Datace
      * @param template a partial K8ssandraCluster that is merged into the result
      */
     public Resource buildManifest(List<String> externalDatacenters, List<String> seeds, Resource template) {
-        Map<String, Object> cassandra =
-                new LinkedHashMap<>(sourceCluster.resource().childAt("spec", "cassandra").tree());
+        Map<String, Object> cassandra = new LinkedHashMap<>(
+                sourceCluster.resource().childAt("spec", "cassandra").tree());
         if (!sourceCluster.cassandraName().equals(location.cluster()) || cassandra.containsKey("clusterName")) {
             cassandra.put("clusterName", sourceCluster.cassandraName());
         }
         cassandra.put("superuserSecretRef", Map.of("name", sourceCluster.superuserSecret()));
         cassandra.put("additionalSeeds", seeds);
         cassandra.put(
-                "datacenters", datacenters.stream().map(DatacenterSpecBuilder::buildSpec).toList());
-        Map<String, Object> spec = new LinkedHashMap<>(sourceCluster.resource().childAt("spec").tree());
+                "datacenters",
+                datacenters.stream().map(DatacenterSpecBuilder::buildSpec).toList());
+        Map<String, Object> spec =
+                new LinkedHashMap<>(sourceCluster.resource().childAt("spec").tree());
         spec.put("externalDatacenters", externalDatacenters);
         spec.put("cassandra", cassandra);
-        Map<String, Object> manifestTree = new LinkedHashMap<>(MergePatch.apply(Map.of("spec", spec), extractSpec(template)));
+        Map<String, Object> manifestTree =
+                new LinkedHashMap<>(MergePatch.apply(Map.of("spec", spec), extractSpec(template)));
         manifestTree.put("apiVersion", ResourceKind.K8SSANDRA_CLUSTER.apiVersion());
         manifestTree.put("kind", ResourceKind.K8SSANDRA_CLUSTER.kindName());
         manifestTree.put("metadata", Map.of("name", location.cluster(), "namespace", location.namespace()));
-        return location.standardRebuild() ? withResumableRebuild(new Resource(manifestTree)) : new Resource(manifestTree);
+        return location.standardRebuild()
+                ? withResumableRebuild(new Resource(manifestTree))
+                : new Resource(manifestTree);
     }
 
     /**
@@ -61,20 +67,24 @@ public record ClusterManifestBuilder(K8ssandraCluster sourceCluster, List<Datace
      */
     private static Resource withResumableRebuild(Resource manifest) {
         List<Map<String, Object>> datacenterSpecs = new K8ssandraCluster(manifest)
-                .datacenters().stream().map(ClusterManifestBuilder::addResumeOption).toList();
-        return new Resource(
-                MergePatch.apply(manifest.tree(), Map.of("spec", Map.of("cassandra", Map.of("datacenters", datacenterSpecs)))));
+                .datacenters().stream()
+                        .map(ClusterManifestBuilder::addResumeOption)
+                        .toList();
+        return new Resource(MergePatch.apply(
+                manifest.tree(), Map.of("spec", Map.of("cassandra", Map.of("datacenters", datacenterSpecs)))));
     }
 
     private static Map<String, Object> addResumeOption(K8ssandraDatacenter datacenter) {
         String[] path = {"config", "jvmOptions", "additionalOptions"};
-        Resource optionSource = datacenter.datacenterSpec().hasValueAt(path) ? datacenter.datacenterSpec() : datacenter.clusterSpec();
+        Resource optionSource =
+                datacenter.datacenterSpec().hasValueAt(path) ? datacenter.datacenterSpec() : datacenter.clusterSpec();
         List<String> options = new ArrayList<>(optionSource.textsAt(path));
         if (options.stream().noneMatch(option -> option.startsWith(RESET_PROGRESS_OPTION))) {
             options.add(RESET_PROGRESS_OPTION + false);
         }
         return MergePatch.apply(
-                datacenter.datacenterSpec().tree(), Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", options))));
+                datacenter.datacenterSpec().tree(),
+                Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", options))));
     }
 
     /** Returns the template's {@code spec} including its null values, which remove settings of the old cluster. */

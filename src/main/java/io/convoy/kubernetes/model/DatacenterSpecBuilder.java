@@ -25,7 +25,8 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
 
     /** Builds the entry for {@code spec.cassandra.datacenters}. */
     Map<String, Object> buildSpec() {
-        Map<String, Object> datacenter = new LinkedHashMap<>(replaced.datacenterSpec().tree());
+        Map<String, Object> datacenter =
+                new LinkedHashMap<>(replaced.datacenterSpec().tree());
         NOT_INHERITED_KEYS.forEach(datacenter::remove);
         String name = toResourceName(planned.name());
         // Both sides share one table of roles, so the metadata makes the operator skip the creation of users.
@@ -39,12 +40,12 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
     }
 
     private Map<String, Object> buildMetadata(String name) {
-        Map<String, Object> metadata =
-                new LinkedHashMap<>(replaced.datacenterSpec().childAt("metadata").tree());
+        Map<String, Object> metadata = new LinkedHashMap<>(
+                replaced.datacenterSpec().childAt("metadata").tree());
         metadata.remove("namespace");
         metadata.put("name", name);
-        Map<String, Object> annotations =
-                new LinkedHashMap<>(replaced.datacenterSpec().childAt("metadata", "annotations").tree());
+        Map<String, Object> annotations = new LinkedHashMap<>(
+                replaced.datacenterSpec().childAt("metadata", "annotations").tree());
         annotations.put(SKIP_USERS_ANNOTATION, "true");
         metadata.put("annotations", annotations);
         return metadata;
@@ -56,12 +57,13 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
      */
     private List<Map<String, Object>> buildRacks() {
         Map<String, Resource> oldRacks = new LinkedHashMap<>();
-        Resource source = replaced.datacenterSpec().hasValueAt("racks") ? replaced.datacenterSpec() : replaced.clusterSpec();
+        Resource source =
+                replaced.datacenterSpec().hasValueAt("racks") ? replaced.datacenterSpec() : replaced.clusterSpec();
         source.listAt("racks").forEach(rack -> oldRacks.put(rack.textAt("name").orElse("default"), rack));
         boolean areNamedAfterZones = !oldRacks.isEmpty()
-                && oldRacks.entrySet().stream()
-                        .allMatch(rack ->
-                                rack.getValue().textAt("nodeAffinityLabels", ZONE_LABEL).equals(Optional.of(rack.getKey())));
+                && oldRacks.entrySet().stream().allMatch(rack -> rack.getValue()
+                        .textAt("nodeAffinityLabels", ZONE_LABEL)
+                        .equals(Optional.of(rack.getKey())));
         List<Map<String, Object>> racks = new ArrayList<>();
         for (String rack : planned.racks()) {
             Map<String, Object> rackSpec = new LinkedHashMap<>();
@@ -80,7 +82,8 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
      * Converts a Cassandra datacenter name into a valid resource name, which cannot contain capitals or underscores.
      */
     public static String toResourceName(String datacenter) {
-        String sanitized = K8ssandraCluster.toResourceName(datacenter.replace('_', '-').replace('.', '-'));
+        String sanitized =
+                K8ssandraCluster.toResourceName(datacenter.replace('_', '-').replace('.', '-'));
         return sanitized.matches("[a-z].*") ? sanitized : "dc-" + sanitized;
     }
 }

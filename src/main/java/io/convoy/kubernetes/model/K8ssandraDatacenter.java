@@ -54,7 +54,8 @@ public record K8ssandraDatacenter(Resource datacenterSpec, Resource clusterSpec,
 
     /** Returns the rack names. Without configured racks, the operator creates one rack named {@code default}. */
     public List<String> racks() {
-        List<Resource> racks = datacenterSpec.hasValueAt("racks") ? datacenterSpec.listAt("racks") : clusterSpec.listAt("racks");
+        List<Resource> racks =
+                datacenterSpec.hasValueAt("racks") ? datacenterSpec.listAt("racks") : clusterSpec.listAt("racks");
         return racks.isEmpty()
                 ? List.of("default")
                 : racks.stream()

@@ -16,7 +16,8 @@ final class MergePatch {
             if (value == null) {
                 merged.remove(name);
             } else if (value instanceof Map<?, ?> nestedPatch) {
-                merged.put(name, apply(merged.get(name) instanceof Map<?, ?> existing ? existing : Map.of(), nestedPatch));
+                merged.put(
+                        name, apply(merged.get(name) instanceof Map<?, ?> existing ? existing : Map.of(), nestedPatch));
             } else {
                 merged.put(name, value);
             }

@@ -103,8 +103,8 @@ public record Resource(Map<String, Object> tree) {
     /** Returns the Helm release that installed this resource, if any. */
     public Optional<Release> helmRelease() {
         return findAnnotation("meta.helm.sh/release-name")
-                .map(name ->
-                        new Release(findAnnotation("meta.helm.sh/release-namespace").orElse(namespace()), name));
+                .map(name -> new Release(
+                        findAnnotation("meta.helm.sh/release-namespace").orElse(namespace()), name));
     }
 
     /** Returns whether the resource's deletion has been requested. It exists until its finalizers are gone. */
@@ -121,7 +121,9 @@ public record Resource(Map<String, Object> tree) {
 
     /** Returns whether the status has a condition of this type that is {@code True}. */
     public boolean isConditionTrue(String type) {
-        return findCondition(type).flatMap(condition -> condition.textAt("status")).equals(Optional.of("True"));
+        return findCondition(type)
+                .flatMap(condition -> condition.textAt("status"))
+                .equals(Optional.of("True"));
     }
 
     private static Resource toResource(Object value) {

@@ -27,8 +27,11 @@ public final class ResourceDiff {
             TreeSet<String> keys = new TreeSet<>();
             oldNode.keySet().forEach(key -> keys.add(String.valueOf(key)));
             newNode.keySet().forEach(key -> keys.add(String.valueOf(key)));
-            keys.forEach(key ->
-                    collectDifferences(path.isEmpty() ? key : path + "." + key, valueOrEmpty(oldNode, key), valueOrEmpty(newNode, key), changes));
+            keys.forEach(key -> collectDifferences(
+                    path.isEmpty() ? key : path + "." + key,
+                    valueOrEmpty(oldNode, key),
+                    valueOrEmpty(newNode, key),
+                    changes));
         } else if (before instanceof List<?> oldNode
                 && after instanceof List<?> newNode
                 && oldNode.size() == 1

@@ -11,4 +11,5 @@ import io.convoy.plan.model.KubernetesStep.Operator;
  * @param cluster the cluster that the run migrates
  * @param originalReplicas the Deployment's replica count before the first run paused it
  */
-public record OperatorPause(RunId run, String deploymentUid, ClusterName cluster, Operator operator, int originalReplicas) {}
+public record OperatorPause(
+        RunId run, String deploymentUid, ClusterName cluster, Operator operator, int originalReplicas) {}

@@ -39,7 +39,10 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
 
     @Override
     public List<ClusterName> listClusters() {
-        return ledger.listAllPauses().stream().map(OperatorPause::cluster).distinct().toList();
+        return ledger.listAllPauses().stream()
+                .map(OperatorPause::cluster)
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -48,14 +51,17 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                 .filter(pause -> pause.cluster().equals(cluster))
                 .map(pause -> new Held<>(
                         Optional.of(pause.run()),
-                        "the paused operator " + pause.operator() + " (original replicas: " + pause.originalReplicas() + ")",
+                        "the paused operator " + pause.operator() + " (original replicas: " + pause.originalReplicas()
+                                + ")",
                         pause))
                 .toList();
     }
 
     @Override
     public void apply(Cluster cluster, OperatorPause pause, Optional<Position> position) {
-        pauseManager.enforcePause(KubernetesSides.of(cluster, kubernetesClients).source().api(), pause)
+        pauseManager
+                .enforcePause(
+                        KubernetesSides.of(cluster, kubernetesClients).source().api(), pause)
                 .ifPresent(change -> LOG.warnf(
                         "%s while cluster %s is moving, and is paused again. Find out what scaled it: Argo CD and Flux do"
                                 + " so automatically unless they are configured to ignore its replicas",
@@ -64,8 +70,10 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
 
     @Override
     public Optional<String> restore(Cluster cluster, OperatorPause pause, BooleanSupplier isStillAbandoned) {
-        OperatorPauseManager.ScalingStatus result =
-                pauseManager.resumeOperator(KubernetesSides.of(cluster, kubernetesClients).source().api(), pause.operator(), pause.run());
-        return ledger.findPauses(pause.deploymentUid()).contains(pause) ? Optional.of(result.description()) : Optional.empty();
+        OperatorPauseManager.ScalingStatus result = pauseManager.resumeOperator(
+                KubernetesSides.of(cluster, kubernetesClients).source().api(), pause.operator(), pause.run());
+        return ledger.findPauses(pause.deploymentUid()).contains(pause)
+                ? Optional.of(result.description())
+                : Optional.empty();
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.kubernetes.operators;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.RunId;
 import io.convoy.base.Plurals;
+import io.convoy.base.RunId;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -48,10 +48,13 @@ public class OperatorPauseManager {
                 .orElseGet(() -> new ScalingStatus(false, "Another run is scaling " + operator));
     }
 
-    private ScalingStatus pauseLocked(KubernetesApi api, Operator operator, String uid, RunId run, ClusterName cluster) {
+    private ScalingStatus pauseLocked(
+            KubernetesApi api, Operator operator, String uid, RunId run, ClusterName cluster) {
         Resource deployment = findDeployment(api, operator).orElse(Resource.EMPTY);
-        int originalReplicas =
-                ledger.findPauses(uid).stream().findFirst().map(OperatorPause::originalReplicas).orElseGet(() -> desiredReplicas(deployment));
+        int originalReplicas = ledger.findPauses(uid).stream()
+                .findFirst()
+                .map(OperatorPause::originalReplicas)
+                .orElseGet(() -> desiredReplicas(deployment));
         ledger.save(new OperatorPause(run, uid, cluster, operator, originalReplicas));
         if (desiredReplicas(deployment) != 0) {
             scaleDeployment(api, operator, 0);
@@ -59,7 +62,9 @@ public class OperatorPauseManager {
         int runningReplicas = deployment.intAt("status", "replicas").orElse(0);
         return desiredReplicas(deployment) == 0 && runningReplicas == 0
                 ? new ScalingStatus(true, operator + " is at zero replicas; before it had " + originalReplicas)
-                : new ScalingStatus(false, operator + " is scaling down from " + Math.max(runningReplicas, desiredReplicas(deployment)));
+                : new ScalingStatus(
+                        false,
+                        operator + " is scaling down from " + Math.max(runningReplicas, desiredReplicas(deployment)));
     }
 
     /**
@@ -67,7 +72,8 @@ public class OperatorPauseManager {
      * happened.
      */
     public Optional<String> enforcePause(KubernetesApi api, OperatorPause pause) {
-        return ledger.tryWithLock(pause.deploymentUid(), () -> enforcePauseLocked(api, pause)).flatMap(description -> description);
+        return ledger.tryWithLock(pause.deploymentUid(), () -> enforcePauseLocked(api, pause))
+                .flatMap(description -> description);
     }
 
     private Optional<String> enforcePauseLocked(KubernetesApi api, OperatorPause pause) {
@@ -75,11 +81,13 @@ public class OperatorPauseManager {
                 .filter(deployment -> uidOf(deployment).equals(pause.deploymentUid()))
                 .filter(deployment -> desiredReplicas(deployment) != 0);
         // The run may have ended the pause since it was listed.
-        if (scaledUpDeployment.isEmpty() || !ledger.findPauses(pause.deploymentUid()).contains(pause)) {
+        if (scaledUpDeployment.isEmpty()
+                || !ledger.findPauses(pause.deploymentUid()).contains(pause)) {
             return Optional.empty();
         }
         scaleDeployment(api, pause.operator(), 0);
-        return Optional.of(pause.operator() + " had been scaled to " + Plurals.format(desiredReplicas(scaledUpDeployment.get()), "replica"));
+        return Optional.of(pause.operator() + " had been scaled to "
+                + Plurals.format(desiredReplicas(scaledUpDeployment.get()), "replica"));
     }
 
     /** Ends this run's pause of the operator. The last run to do so scales the operator up. */

@@ -1,10 +1,10 @@
 package io.convoy.kubernetes.operators;
 
-import io.convoy.execution.run.DriftProbe;
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.base.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
@@ -44,7 +44,8 @@ final class PausedOperatorProbe implements DriftProbe {
                 .toList();
         return pausedOperators.isEmpty()
                 ? List.of()
-                : findScaledUpOperators(KubernetesSides.of(cluster, kubernetesClients).source().api(), pausedOperators);
+                : findScaledUpOperators(
+                        KubernetesSides.of(cluster, kubernetesClients).source().api(), pausedOperators);
     }
 
     private static List<Difference> findScaledUpOperators(KubernetesApi api, List<Operator> pausedOperators) {

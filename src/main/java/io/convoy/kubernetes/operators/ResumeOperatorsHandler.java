@@ -3,8 +3,8 @@ package io.convoy.kubernetes.operators;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import jakarta.inject.Singleton;
@@ -42,8 +42,9 @@ final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> 
     }
 
     static Outcome toOutcome(List<OperatorPauseManager.ScalingStatus> statuses) {
-        List<String> descriptions =
-                statuses.stream().map(OperatorPauseManager.ScalingStatus::description).toList();
+        List<String> descriptions = statuses.stream()
+                .map(OperatorPauseManager.ScalingStatus::description)
+                .toList();
         return statuses.stream().allMatch(OperatorPauseManager.ScalingStatus::isComplete)
                 ? new Outcome.Done(descriptions)
                 : Outcome.waiting(

@@ -43,7 +43,10 @@ final class AftercareSteps {
         List<Release> releases = listOldReleases(migration);
         if (!releases.isEmpty()) {
             steps.add(
-                    aftercareStep("report-releases", "List the Helm releases of the old side", new ReportReleases(releases))
+                    aftercareStep(
+                                    "report-releases",
+                                    "List the Helm releases of the old side",
+                                    new ReportReleases(releases))
                             .withReason(
                                     "An upgrade of a release that is left creates its resources anew. Convoy uninstalls none."));
         }
@@ -51,14 +54,20 @@ final class AftercareSteps {
     }
 
     private static StepDraft backupStep(String datacenter) {
-        return aftercareStep("back-up-" + datacenter, "Back " + datacenter + " up with Medusa", new BackUpDatacenter(datacenter))
+        return aftercareStep(
+                        "back-up-" + datacenter,
+                        "Back " + datacenter + " up with Medusa",
+                        new BackUpDatacenter(datacenter))
                 .withReason("Backups of the old datacenters cannot be restored under this name.")
                 .withTimeLimit(BACKUP_TIMEOUT);
     }
 
     private static List<Release> listOldReleases(KubernetesMigration migration) {
         return Stream.concat(
-                        migration.sourceCluster().flatMap(cluster -> cluster.resource().helmRelease()).stream(),
+                        migration
+                                .sourceCluster()
+                                .flatMap(cluster -> cluster.resource().helmRelease())
+                                .stream(),
                         migration.snapshot().stream()
                                 .flatMap(snapshot -> snapshot.source().operators().stream())
                                 .flatMap(operator -> operator.release().stream()))

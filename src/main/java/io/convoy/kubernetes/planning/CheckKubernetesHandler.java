@@ -37,8 +37,8 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
                     context.cluster(), Optional.of(snapshot), K8ssandraPlanner.loadTemplate(context.cluster())));
             String blockers = KubernetesFindings.describeBlockers(findings);
             return blockers.isEmpty()
-                    ? Outcome.done(
-                            "Saw " + describeSide(snapshot.source()) + " and " + describeSide(snapshot.target()) + ", and no blocker")
+                    ? Outcome.done("Saw " + describeSide(snapshot.source()) + " and " + describeSide(snapshot.target())
+                            + ", and no blocker")
                     : new Outcome.Blocked(blockers, BLOCKED_POLL_INTERVAL);
         });
     }
@@ -47,6 +47,8 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
         return "Kubernetes " + side.version() + " with "
                 + String.join(
                         ", ",
-                        side.operators().stream().map(InstalledOperator::toString).toList());
+                        side.operators().stream()
+                                .map(InstalledOperator::toString)
+                                .toList());
     }
 }

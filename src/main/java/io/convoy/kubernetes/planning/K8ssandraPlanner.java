@@ -61,10 +61,11 @@ final class K8ssandraPlanner implements Planner {
     private PlatformPhases buildPhases(Cluster cluster) {
         KubernetesSides.requireAccessSettings(cluster);
         try {
-            return KubernetesPhases.of(
-                    new KubernetesMigration(cluster, Optional.of(stateReader.readSnapshot(cluster)), loadTemplate(cluster)));
+            return KubernetesPhases.of(new KubernetesMigration(
+                    cluster, Optional.of(stateReader.readSnapshot(cluster)), loadTemplate(cluster)));
         } catch (KubernetesException e) {
-            return addUnreachableBlocker(KubernetesPhases.of(new KubernetesMigration(cluster, Optional.empty(), Resource.EMPTY)), e);
+            return addUnreachableBlocker(
+                    KubernetesPhases.of(new KubernetesMigration(cluster, Optional.empty(), Resource.EMPTY)), e);
         }
     }
 

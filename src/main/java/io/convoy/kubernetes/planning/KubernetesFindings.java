@@ -3,9 +3,9 @@ package io.convoy.kubernetes.planning;
 import io.convoy.base.Plurals;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.GitOpsOwner;
+import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
-import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.planning.KubernetesSnapshot.SideSnapshot;
 import io.convoy.plan.model.Finding;
@@ -64,7 +64,8 @@ final class KubernetesFindings {
                     "Let Convoy list Deployments in the operators' namespace (k8s/rbac), or in all.");
         }
         if (snapshot.target().operators().stream()
-                .noneMatch(operator -> operator.software().equals(InstalledOperator.K8SSANDRA_OPERATOR) && operator.replicas() > 0)) {
+                .noneMatch(operator ->
+                        operator.software().equals(InstalledOperator.K8SSANDRA_OPERATOR) && operator.replicas() > 0)) {
             addBlocker(
                     "operators",
                     "Convoy sees no running k8ssandra-operator on the new side.",
@@ -79,7 +80,8 @@ final class KubernetesFindings {
         if (!gitOpsTools.isEmpty()) {
             addWarning(
                     "operators",
-                    gitOpsTools + " may scale the old operators up again while they are paused. They would undo changes of"
+                    gitOpsTools
+                            + " may scale the old operators up again while they are paused. They would undo changes of"
                             + " this run until Convoy pauses them anew.",
                     "Switch its automatic sync off, or have it ignore their replicas, until the run has ended.");
         }
@@ -129,7 +131,8 @@ final class KubernetesFindings {
         GitOpsOwner.detect(cluster.resource())
                 .ifPresent(gitOpsTool -> addWarning(
                         "cluster " + cluster.name(),
-                        gitOpsTool + " creates the old K8ssandraCluster anew after this run has deleted it, and takes back"
+                        gitOpsTool
+                                + " creates the old K8ssandraCluster anew after this run has deleted it, and takes back"
                                 + " other changes of it.",
                         "Remove it from that repository, without pruning, before the run passes its point of no"
                                 + " return. Add the new one, which stands in this plan."));
@@ -225,7 +228,8 @@ final class KubernetesFindings {
                                         + " which Convoy plans for only in reaper_db.",
                                 "Take spec.reaper out for the move, and put it back on the new side; its keyspace moves along."));
         if (spec.hasValueAt("stargate")
-                || cluster.datacenters().stream().anyMatch(datacenter -> datacenter.datacenterSpec().hasValueAt("stargate"))) {
+                || cluster.datacenters().stream()
+                        .anyMatch(datacenter -> datacenter.datacenterSpec().hasValueAt("stargate"))) {
             addWarning(
                     "stargate",
                     "The cluster has Stargate, which K8ssandra no longer develops. It comes along as it is.",
@@ -252,7 +256,8 @@ final class KubernetesFindings {
                                 + " target.access.kubernetes."));
         migration.manifest().ifPresent(manifest -> {
             checkStorageClasses(snapshot, manifest);
-            findings.addAll(RingCompatibilityChecks.findIncompatibilities(migration, migration.sourceCluster().orElseThrow(), new K8ssandraCluster(manifest)));
+            findings.addAll(RingCompatibilityChecks.findIncompatibilities(
+                    migration, migration.sourceCluster().orElseThrow(), new K8ssandraCluster(manifest)));
             if (migration.targetAccess().hasSameNamespaceAndContext(migration.sourceAccess())) {
                 addBlocker(
                         "cluster " + migration.targetAccess(),
@@ -289,7 +294,9 @@ final class KubernetesFindings {
                         "The new side has no storage class '" + name + "', but "
                                 + String.join(
                                         ", ",
-                                        snapshot.storageClasses().stream().sorted().toList()) + ".",
+                                        snapshot.storageClasses().stream()
+                                                .sorted()
+                                                .toList()) + ".",
                         "Name one of them in a template: target.access.kubernetes.template with"
                                 + " spec.cassandra.storageConfig.cassandraDataVolumeClaimSpec.storageClassName."));
     }

@@ -8,9 +8,9 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
-import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.ClusterManifestBuilder;
 import io.convoy.kubernetes.model.DatacenterSpecBuilder;
+import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceDiff;
 import io.convoy.plan.model.PlannedNode;
@@ -116,7 +116,9 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
         List<String> firstOfEachRack = new ArrayList<>();
         List<String> remainingAddresses = new ArrayList<>();
         nodes.forEach(node -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses).add(node.address()));
-        return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream()).limit(MAX_SEEDS).toList();
+        return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream())
+                .limit(MAX_SEEDS)
+                .toList();
     }
 
     /**
@@ -124,7 +126,8 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
      * datacenter that is to be replaced.
      */
     Optional<Resource> manifest() {
-        return sourceCluster().filter(source -> sourceDatacenterNames().stream()
+        return sourceCluster()
+                .filter(source -> sourceDatacenterNames().stream()
                         .allMatch(name -> source.findDatacenter(name).isPresent()))
                 .map(source -> new ClusterManifestBuilder(source, pairReplacements(source), targetAccess())
                         .buildManifest(knownDatacenters(), chooseSeeds(), template));
@@ -140,8 +143,8 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
     /** Describes for reviewers how the new K8ssandraCluster differs from the source. */
     List<String> manifestChanges() {
         return manifest()
-                .map(manifest ->
-                        ResourceDiff.listDifferences(sourceCluster().orElseThrow().resource().childAt("spec"), manifest.childAt("spec")))
+                .map(manifest -> ResourceDiff.listDifferences(
+                        sourceCluster().orElseThrow().resource().childAt("spec"), manifest.childAt("spec")))
                 .orElse(List.of());
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.kubernetes.planning;
 
 import io.convoy.base.Plurals;
 import io.convoy.kubernetes.model.CassandraDatacenter;
-import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.InstalledOperator;
+import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Fact.Weight;
@@ -68,7 +68,9 @@ final class KubernetesPhases {
                 List.of(phases.detachStep()),
                 phases.retirementSteps(),
                 AftercareSteps.of(migration),
-                migration.targetAccess().standardRebuild() ? Optional.of(new StandardRebuild(migration)) : Optional.empty());
+                migration.targetAccess().standardRebuild()
+                        ? Optional.of(new StandardRebuild(migration))
+                        : Optional.empty());
     }
 
     private List<Fact> facts() {
@@ -76,11 +78,13 @@ final class KubernetesPhases {
         facts.add(new Fact("kubernetes.old", migration.sourceAccess().toString(), Weight.BINDING));
         facts.add(new Fact("kubernetes.new", migration.targetAccess().toString(), Weight.BINDING));
         migration.snapshot().ifPresent(snapshot -> {
-            facts.add(new Fact("kubernetes.operators", String.join(", ", toOperatorNames(sourceOperators())), Weight.BINDING));
+            facts.add(new Fact(
+                    "kubernetes.operators", String.join(", ", toOperatorNames(sourceOperators())), Weight.BINDING));
             facts.add(new Fact("kubernetes.old.software", describeSoftware(snapshot.source()), Weight.INFORMATIVE));
             facts.add(new Fact("kubernetes.new.software", describeSoftware(snapshot.target()), Weight.INFORMATIVE));
         });
-        migration.manifest()
+        migration
+                .manifest()
                 .ifPresent(manifest -> facts.add(new Fact(
                         "kubernetes.manifest",
                         io.convoy.base.Digest.of(new ApplyCluster(manifest.tree(), List.of()).toString())
@@ -128,8 +132,9 @@ final class KubernetesPhases {
                             "Protect the volumes of " + String.join(", ", unprotectedDatacenters),
                             new KeepVolumes(unprotectedDatacenters, true),
                             SHORT_STEP_DURATION)
-                    .withReason("By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
-                            + " back is lost.")
+                    .withReason(
+                            "By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
+                                    + " back is lost.")
                     .undoneBy(new KeepVolumes(unprotectedDatacenters, false), "The annotation is removed again."));
         }
         steps.add(StepDraft.of(
@@ -164,21 +169,29 @@ final class KubernetesPhases {
                 migration.sourceCluster().map(K8ssandraCluster::superuserSecret).orElse(name + "-superuser"),
                 migration.sourceCluster().map(K8ssandraCluster::otherSecrets).orElse(List.of()));
         return List.of(
-                StepDraft.of(PROVISION, "copy-secrets", "Copy the secrets that the cluster uses", secrets, SHORT_STEP_DURATION)
-                        .withReason("Both sides share one table of roles. With another superuser's secret the new operator"
-                                + " would change the roles of the running cluster.")
+                StepDraft.of(
+                                PROVISION,
+                                "copy-secrets",
+                                "Copy the secrets that the cluster uses",
+                                secrets,
+                                SHORT_STEP_DURATION)
+                        .withReason(
+                                "Both sides share one table of roles. With another superuser's secret the new operator"
+                                        + " would change the roles of the running cluster.")
                         .undoneBy(new DeleteSecrets(secrets.all()), "Only copies that Convoy made are deleted."),
                 StepDraft.of(
                                 PROVISION,
                                 "apply-" + name,
                                 "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodeCount, "node"),
                                 new ApplyCluster(
-                                        migration.manifest().map(Resource::tree).orElse(java.util.Map.of()), migration.manifestChanges()),
+                                        migration.manifest().map(Resource::tree).orElse(java.util.Map.of()),
+                                        migration.manifestChanges()),
                                 DURATION_PER_POD.multipliedBy(nodeCount))
-                        .withReason("Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
-                                + " datacenters in externalDatacenters, so that its operator leaves them their replicas"
-                                + " of system_auth. The operator fills no datacenter that is the first of its cluster;"
-                                + " Convoy does that later.")
+                        .withReason(
+                                "Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
+                                        + " datacenters in externalDatacenters, so that its operator leaves them their replicas"
+                                        + " of system_auth. The operator fills no datacenter that is the first of its cluster;"
+                                        + " Convoy does that later.")
                         .undoneBy(
                                 new DeleteCluster(name),
                                 "Its operator stops the nodes and deletes their volumes. A later attempt begins"
@@ -193,8 +206,10 @@ final class KubernetesPhases {
                         "Remove the old datacenters from " + name,
                         new DetachCluster(name),
                         SHORT_STEP_DURATION)
-                .withReason("As long as externalDatacenters names " + String.join(" and ", migration.sourceDatacenterNames())
-                        + ", the new operator gives " + (migration.sourceDatacenterNames().size() == 1 ? "it" : "them") + " back "
+                .withReason("As long as externalDatacenters names "
+                        + String.join(" and ", migration.sourceDatacenterNames())
+                        + ", the new operator gives "
+                        + (migration.sourceDatacenterNames().size() == 1 ? "it" : "them") + " back "
                         + (migration.sourceDatacenterNames().size() == 1 ? "its" : "their")
                         + " replicas of system_auth after every change.")
                 .notUndone(AFTER_POINT_OF_NO_RETURN);
@@ -215,9 +230,10 @@ final class KubernetesPhases {
                                 "Mark the old K8ssandraCluster " + name + " for deletion",
                                 new RetireCluster(name, version, migration.sourceNodesByDatacenter()),
                                 SHORT_STEP_DURATION)
-                        .withReason("Its operators are still paused, so the deletion waits for them. When they run again,"
-                                + " it is the first thing that they see; otherwise they would start the nodes"
-                                + " anew, with outdated rows.")
+                        .withReason(
+                                "Its operators are still paused, so the deletion waits for them. When they run again,"
+                                        + " it is the first thing that they see; otherwise they would start the nodes"
+                                        + " anew, with outdated rows.")
                         .notUndone(AFTER_POINT_OF_NO_RETURN),
                 StepDraft.of(
                                 RETIREMENT,

@@ -1,8 +1,8 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.kubernetes.model.CassandraDatacenter;
-import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.InstalledOperator;
+import io.convoy.kubernetes.model.K8ssandraCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param datacenters the CassandraDatacenter resources of the source cluster
  * @param storageClasses the names of the target's storage classes
  */
-record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, List<CassandraDatacenter> datacenters, Set<String> storageClasses) {
+record KubernetesSnapshot(
+        SideSnapshot source, SideSnapshot target, List<CassandraDatacenter> datacenters, Set<String> storageClasses) {
 
     KubernetesSnapshot {
         datacenters = List.copyOf(datacenters);
@@ -48,7 +49,8 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, List<Cassand
                     cluster,
                     operators,
                     otherClusters,
-                    Stream.concat(missingPermissions.stream(), additionalPermissions.stream()).toList());
+                    Stream.concat(missingPermissions.stream(), additionalPermissions.stream())
+                            .toList());
         }
     }
 }

@@ -3,11 +3,11 @@ package io.convoy.kubernetes.planning;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
-import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.CassandraDatacenter;
-import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.InstalledOperator;
+import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.kubernetes.planning.KubernetesSnapshot.SideSnapshot;
@@ -39,17 +39,23 @@ final class KubernetesStateReader {
     KubernetesSnapshot readSnapshot(Cluster cluster) {
         KubernetesSides sides = KubernetesSides.of(cluster, kubernetesClients);
         SideSnapshot source = checkOperatorPermissions(
-                readSide(sides.source(), RequiredKubernetesPermissions.forSource(sides.source().location().namespace())),
+                readSide(
+                        sides.source(),
+                        RequiredKubernetesPermissions.forSource(
+                                sides.source().location().namespace())),
                 sides.source().api());
         SideSnapshot target = readSide(sides.target(), listTargetPermissions(sides.target(), source));
         return new KubernetesSnapshot(
                 source,
                 target,
-                source.cluster().map(sourceCluster -> readDatacenters(sourceCluster, sides.source())).orElse(List.of()),
+                source.cluster()
+                        .map(sourceCluster -> readDatacenters(sourceCluster, sides.source()))
+                        .orElse(List.of()),
                 listResourceNames(sides.target().api(), ResourceKind.STORAGE_CLASS, KubernetesApi.ALL_NAMESPACES));
     }
 
-    private static List<RbacPermission> listTargetPermissions(KubernetesSides.KubernetesSide target, SideSnapshot source) {
+    private static List<RbacPermission> listTargetPermissions(
+            KubernetesSides.KubernetesSide target, SideSnapshot source) {
         String namespace = target.location().namespace();
         List<RbacPermission> requiredPermissions = new ArrayList<>(RequiredKubernetesPermissions.forTarget(namespace));
         if (target.location().standardRebuild()) {
@@ -76,7 +82,8 @@ final class KubernetesStateReader {
         return side.withMissingPermissions(findMissingPermissions(api, requiredPermissions));
     }
 
-    private static SideSnapshot readSide(KubernetesSides.KubernetesSide side, List<RbacPermission> requiredPermissions) {
+    private static SideSnapshot readSide(
+            KubernetesSides.KubernetesSide side, List<RbacPermission> requiredPermissions) {
         KubernetesApi api = side.api();
         String namespace = side.location().namespace();
         Optional<K8ssandraCluster> cluster =
@@ -121,7 +128,8 @@ final class KubernetesStateReader {
                 : Set.of();
     }
 
-    private static List<CassandraDatacenter> readDatacenters(K8ssandraCluster cluster, KubernetesSides.KubernetesSide side) {
+    private static List<CassandraDatacenter> readDatacenters(
+            K8ssandraCluster cluster, KubernetesSides.KubernetesSide side) {
         return cluster.datacenters().stream()
                 .filter(datacenter -> datacenter.context().isEmpty())
                 .filter(datacenter ->

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class PlainTextSecretFinder {
 
     private static final Pattern SECRET_KEY = Pattern.compile("(?i).*(password|passwd|secretkey|authparams|token)$");
-    private static final Pattern HARMLESS_KEY = Pattern.compile("(?i).*(num_tokens|initial_token|serviceAccountToken)$");
+    private static final Pattern HARMLESS_KEY =
+            Pattern.compile("(?i).*(num_tokens|initial_token|serviceAccountToken)$");
 
     private PlainTextSecretFinder() {}
 
@@ -26,8 +27,8 @@ final class PlainTextSecretFinder {
             if (value instanceof List<?>) {
                 section.listAt(key).forEach(item -> collectPaths(keyPath, item, paths));
             } else if (section.textAt(key).isPresent()) {
-                boolean hasSecretKey =
-                        SECRET_KEY.matcher(key).matches() && !HARMLESS_KEY.matcher(key).matches();
+                boolean hasSecretKey = SECRET_KEY.matcher(key).matches()
+                        && !HARMLESS_KEY.matcher(key).matches();
                 // An environment variable keeps its name in a sibling field of its value.
                 boolean isSecretVariable = key.equals("value")
                         && section.textAt("name")

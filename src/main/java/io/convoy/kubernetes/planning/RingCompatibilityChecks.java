@@ -22,20 +22,25 @@ final class RingCompatibilityChecks {
 
     private RingCompatibilityChecks() {}
 
-    static List<Finding> findIncompatibilities(KubernetesMigration migration, K8ssandraCluster source, K8ssandraCluster target) {
+    static List<Finding> findIncompatibilities(
+            KubernetesMigration migration, K8ssandraCluster source, K8ssandraCluster target) {
         return Stream.of(
                         checkSameValue("clusterName", Stream.of(source.cassandraName(), target.cassandraName())),
-                        checkSameValue("serverType", readFromAllDatacenters(source, target, datacenter -> datacenter.findText("serverType")
+                        checkSameValue("serverType", readFromAllDatacenters(source, target, datacenter -> datacenter
+                                .findText("serverType")
                                 .orElse("cassandra"))),
-                        checkSameValue("serverVersion", readFromAllDatacenters(source, target, datacenter -> datacenter.version()
+                        checkSameValue("serverVersion", readFromAllDatacenters(source, target, datacenter -> datacenter
+                                .version()
                                 .orElse("not set")
                                 .replaceFirst("(\\d+\\.\\d+)\\..*", "$1"))),
-                        checkSameValue("partitioner", readFromAllDatacenters(source, target, datacenter -> datacenter.findText("config", "cassandraYaml", "partitioner")
+                        checkSameValue("partitioner", readFromAllDatacenters(source, target, datacenter -> datacenter
+                                .findText("config", "cassandraYaml", "partitioner")
                                 .orElse("Murmur3Partitioner")
                                 .replaceFirst(".*\\.", ""))),
                         checkExternalDatacenters(migration, target),
                         checkSeeds(target),
-                        migration.targetDatacenters().stream().flatMap(plannedDatacenter -> checkReplacement(plannedDatacenter, source, target)))
+                        migration.targetDatacenters().stream()
+                                .flatMap(plannedDatacenter -> checkReplacement(plannedDatacenter, source, target)))
                 .flatMap(findings -> findings)
                 .toList();
     }
@@ -83,11 +88,15 @@ final class RingCompatibilityChecks {
                 "Write addresses, or leave it out of " + TEMPLATE + ".");
     }
 
-    private static Stream<Finding> checkReplacement(TargetDatacenter plannedDatacenter, K8ssandraCluster source, K8ssandraCluster target) {
+    private static Stream<Finding> checkReplacement(
+            TargetDatacenter plannedDatacenter, K8ssandraCluster source, K8ssandraCluster target) {
         String subject = "datacenter " + plannedDatacenter.datacenter().name();
-        K8ssandraDatacenter sourceDatacenter = plannedDatacenter.replaces().flatMap(source::findDatacenter).orElseThrow();
+        K8ssandraDatacenter sourceDatacenter =
+                plannedDatacenter.replaces().flatMap(source::findDatacenter).orElseThrow();
         return target.findDatacenter(plannedDatacenter.datacenter().name())
-                .map(targetDatacenter -> Stream.concat(checkTokenCount(subject, sourceDatacenter, targetDatacenter), checkVolumeSize(subject, sourceDatacenter, targetDatacenter)))
+                .map(targetDatacenter -> Stream.concat(
+                        checkTokenCount(subject, sourceDatacenter, targetDatacenter),
+                        checkVolumeSize(subject, sourceDatacenter, targetDatacenter)))
                 .orElseGet(() -> Stream.of(new Finding(
                         Severity.BLOCKER,
                         subject,
@@ -96,9 +105,14 @@ final class RingCompatibilityChecks {
                                 + ": a list there replaces the whole list.")));
     }
 
-    private static Stream<Finding> checkTokenCount(String subject, K8ssandraDatacenter sourceDatacenter, K8ssandraDatacenter targetDatacenter) {
-        String sourceValue = sourceDatacenter.findText("config", "cassandraYaml", "num_tokens").orElse("the operator's default");
-        String targetValue = targetDatacenter.findText("config", "cassandraYaml", "num_tokens").orElse("the operator's default");
+    private static Stream<Finding> checkTokenCount(
+            String subject, K8ssandraDatacenter sourceDatacenter, K8ssandraDatacenter targetDatacenter) {
+        String sourceValue = sourceDatacenter
+                .findText("config", "cassandraYaml", "num_tokens")
+                .orElse("the operator's default");
+        String targetValue = targetDatacenter
+                .findText("config", "cassandraYaml", "num_tokens")
+                .orElse("the operator's default");
         return reportIf(
                 !sourceValue.equals(targetValue),
                 Severity.WARNING,
@@ -107,14 +121,15 @@ final class RingCompatibilityChecks {
                 "Approve the plan if that is meant, or correct " + TEMPLATE + ".");
     }
 
-    private static Stream<Finding> checkVolumeSize(String subject, K8ssandraDatacenter sourceDatacenter, K8ssandraDatacenter targetDatacenter) {
+    private static Stream<Finding> checkVolumeSize(
+            String subject, K8ssandraDatacenter sourceDatacenter, K8ssandraDatacenter targetDatacenter) {
         return sourceDatacenter.totalStorage().stream().flatMap(sourceValue -> targetDatacenter.totalStorage().stream()
                 .flatMap(targetValue -> reportIf(
                         targetValue.bytes() < sourceValue.bytes(),
                         Severity.WARNING,
                         subject,
-                        "Its volumes have " + targetValue + " together, those of " + sourceDatacenter.cassandraName() + " " + sourceValue
-                                + ".",
+                        "Its volumes have " + targetValue + " together, those of " + sourceDatacenter.cassandraName()
+                                + " " + sourceValue + ".",
                         "Check that the data fits with room for compactions, or ask for more storage in " + TEMPLATE
                                 + ".")));
     }

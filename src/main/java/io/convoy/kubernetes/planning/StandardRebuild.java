@@ -33,10 +33,7 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
     private StepDraft managementApiRebuildStep(DatacenterRebuildInput input) {
         int rackCount = findTargetDatacenter(input).racks().size();
         return draftRebuildStep(
-                        input,
-                        "through the Management API",
-                        new RebuildPods(input.target(), input.source()),
-                        rackCount)
+                        input, "through the Management API", new RebuildPods(input.target(), input.source()), rackCount)
                 .withReason(
                         "The inventory asks for a standard rebuild. One rack after the other, each pod copies its ranges"
                                 + " from the nearest replica, and may miss rows that only a quorum had.");
@@ -45,7 +42,11 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
     private static StepDraft clearTaskStep(String target) {
         ClearRebuildTask clearTask = new ClearRebuildTask(target);
         return StepDraft.of(
-                        PHASE, "clear-task-" + target, "Remove the earlier rebuild task of " + target, clearTask, SHORT_STEP_DURATION)
+                        PHASE,
+                        "clear-task-" + target,
+                        "Remove the earlier rebuild task of " + target,
+                        clearTask,
+                        SHORT_STEP_DURATION)
                 .withReason("k8ssandra-operator would take a finished task of the same name for the new one, and copy"
                         + " nothing.")
                 .undoneBy(clearTask, "With its order the operator would give the keyspaces their new replicas back.");
@@ -58,11 +59,13 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
                         "from " + sibling + " by its operator",
                         step,
                         findTargetDatacenter(input).nodeCount())
-                .withReason("The operator rebuilds one pod after the other, and calls the rebuild finished even if each of"
-                        + " them has failed. Convoy reads the result of every pod from the task.");
+                .withReason(
+                        "The operator rebuilds one pod after the other, and calls the rebuild finished even if each of"
+                                + " them has failed. Convoy reads the result of every pod from the task.");
     }
 
-    private static StepDraft draftRebuildStep(DatacenterRebuildInput input, String methodDescription, Step step, int sequentialBatches) {
+    private static StepDraft draftRebuildStep(
+            DatacenterRebuildInput input, String methodDescription, Step step, int sequentialBatches) {
         String target = input.target();
         return StepDraft.of(
                         PHASE,

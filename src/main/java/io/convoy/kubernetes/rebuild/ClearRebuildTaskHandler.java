@@ -3,8 +3,8 @@ package io.convoy.kubernetes.rebuild;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
 import jakarta.inject.Singleton;
@@ -33,7 +33,8 @@ final class ClearRebuildTaskHandler implements StatelessHandler<ClearRebuildTask
     @Override
     public Outcome advance(ClearRebuildTask step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            OperatorRebuildRequest request = OperatorRebuildRequest.of(KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
+            OperatorRebuildRequest request = OperatorRebuildRequest.of(
+                    KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
             if (!request.isActive() && request.findTask().isEmpty()) {
                 return Outcome.done("There is no task " + request.taskName() + ", and no order for one");
             }

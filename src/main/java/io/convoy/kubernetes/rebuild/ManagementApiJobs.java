@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.PodHttpClient;
 import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.client.PodHttpClient;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -73,7 +73,9 @@ record ManagementApiJobs(PodHttpClient http) {
 
     private PodHttpClient.PodResponse send(String method, PodNode pod, String path, String queryValue) {
         return http.send(
-                method, new Endpoint(pod.address(), PORT), path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
+                method,
+                new Endpoint(pod.address(), PORT),
+                path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
     }
 
     private static KubernetesException unexpectedResponse(PodNode pod, PodHttpClient.PodResponse response) {

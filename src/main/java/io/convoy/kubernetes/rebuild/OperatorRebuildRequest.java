@@ -37,7 +37,11 @@ record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraData
                 "metadata",
                         Map.of(
                                 "annotations",
-                                Map.of(K8ssandraCluster.REBUILD_ANNOTATION, datacenter.resourceName(), REPLICATION_ANNOTATION, replication)),
+                                Map.of(
+                                        K8ssandraCluster.REBUILD_ANNOTATION,
+                                        datacenter.resourceName(),
+                                        REPLICATION_ANNOTATION,
+                                        replication)),
                 "spec", Map.of("cassandra", Map.of("rebuild", Map.of("sourceDc", source)))));
     }
 

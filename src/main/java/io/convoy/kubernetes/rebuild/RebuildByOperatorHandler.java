@@ -1,12 +1,12 @@
 package io.convoy.kubernetes.rebuild;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.base.Plurals;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
 import jakarta.inject.Singleton;
@@ -41,8 +41,11 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
     @Override
     public Outcome advance(RebuildByOperator step, StepContext context, StepMemory<FailedTask> memory) {
         return ApiErrorPolicy.runPoll(() -> {
-            OperatorRebuildRequest request = OperatorRebuildRequest.of(KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
-            return request.findTask().map(task -> followTask(step, request, task, memory)).orElseGet(() -> requestRebuild(step, request));
+            OperatorRebuildRequest request = OperatorRebuildRequest.of(
+                    KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
+            return request.findTask()
+                    .map(task -> followTask(step, request, task, memory))
+                    .orElseGet(() -> requestRebuild(step, request));
         });
     }
 
@@ -68,8 +71,8 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
         request.withdraw();
         Optional<String> failure = task.findFailure(podCount, step.source());
         if (failure.isEmpty()) {
-            return Outcome.done("The task " + request.taskName() + " has rebuilt " + Plurals.format(podCount, "pod") + " from "
-                    + step.source() + ", and failed on none");
+            return Outcome.done("The task " + request.taskName() + " has rebuilt " + Plurals.format(podCount, "pod")
+                    + " from " + step.source() + ", and failed on none");
         }
         FailedTask failedTask = new FailedTask(task.uid());
         if (memory.get().equals(Optional.of(failedTask))) {

@@ -5,8 +5,8 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
@@ -47,7 +47,8 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
     @Override
     public Outcome advance(RebuildPods step, StepContext context, StepMemory<PodJobs> memory) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side = KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            KubernetesSides.KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
             List<PodNode> pods = side.listPods(datacenter);
             if (pods.size() < datacenter.size()) {
@@ -64,7 +65,8 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
         });
     }
 
-    private static Outcome rebuildNextRack(RebuildPods step, ManagementApiJobs api, List<PodNode> pods, Map<String, String> jobs) {
+    private static Outcome rebuildNextRack(
+            RebuildPods step, ManagementApiJobs api, List<PodNode> pods, Map<String, String> jobs) {
         List<PodNode> unfinishedPods = pods.stream()
                 .filter(pod -> !COMPLETED.equals(jobs.get(pod.pod())))
                 .toList();
@@ -73,8 +75,9 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
                     "The rebuild from " + step.source() + " is complete on " + String.join(", ", jobs.keySet()));
         }
         String rack = unfinishedPods.get(0).rack();
-        for (PodNode pod :
-                unfinishedPods.stream().filter(candidate -> candidate.rack().equals(rack)).toList()) {
+        for (PodNode pod : unfinishedPods.stream()
+                .filter(candidate -> candidate.rack().equals(rack))
+                .toList()) {
             Optional<ManagementApiJobs.JobStatus> job =
                     Optional.ofNullable(jobs.get(pod.pod())).flatMap(id -> api.findJob(pod, id));
             if (job.isEmpty()) {
@@ -89,7 +92,8 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
         }
         int completedCount = pods.size() - unfinishedPods.size();
         String detail = completedCount + " of " + pods.size() + " pods are rebuilt; rack " + rack + " is rebuilding";
-        return new Outcome.Waiting(Progress.of(detail, (double) completedCount / pods.size(), List.of()), POLL_INTERVAL);
+        return new Outcome.Waiting(
+                Progress.of(detail, (double) completedCount / pods.size(), List.of()), POLL_INTERVAL);
     }
 
     /**

@@ -31,7 +31,10 @@ record RebuildTask(Resource resource) {
                 .map(pod -> "\n" + pod.getKey() + ": "
                         + pod.getValue().textAt("error").orElse("no reason is given"))
                 .collect(Collectors.joining());
-        if (!errors.isEmpty() || resource.isConditionTrue("Failed") || countPods("failed") > 0 || countPods("succeeded") < podCount) {
+        if (!errors.isEmpty()
+                || resource.isConditionTrue("Failed")
+                || countPods("failed") > 0
+                || countPods("succeeded") < podCount) {
             return Optional.of("has failed: " + describeProgress(podCount) + errors);
         }
         return resource.listAt("spec", "jobs").stream()

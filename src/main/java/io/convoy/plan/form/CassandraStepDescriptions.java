@@ -174,7 +174,8 @@ final class CassandraStepDescriptions {
                     SetReplication.class,
                     s -> code(s.keyspace()) + " is replicated as " + code(s.replication())
                             + ", and all nodes agree on it.",
-                    s -> "ALTER KEYSPACE " + quoteIdentifier(s.keyspace()) + " WITH replication = " + toCqlMap(s.replication()),
+                    s -> "ALTER KEYSPACE " + quoteIdentifier(s.keyspace()) + " WITH replication = "
+                            + toCqlMap(s.replication()),
                     new ClientImpact(
                             "Once a keyspace is in both datacenters, every write is sent to both. LOCAL_ONE and LOCAL_QUORUM wait"
                                     + " for the local datacenter only; the only effect is the load of one more copy per write."),
@@ -247,7 +248,8 @@ final class CassandraStepDescriptions {
             new StepDescription<>(
                     RebuildDatacenter.class,
                     s -> "Every node of " + code(s.datacenter()) + " has copied every range that it owns of "
-                            + describeKeyspaces(s.keyspaces()) + " from " + code(s.source()) + ", at most " + s.concurrency()
+                            + describeKeyspaces(s.keyspaces()) + " from " + code(s.source()) + ", at most "
+                            + s.concurrency()
                             + " at a time"
                             + s.bytesPerSecond()
                                     .map(rate -> ", with " + new ByteSize(rate) + " a second from each source node")
@@ -278,7 +280,8 @@ final class CassandraStepDescriptions {
                                     ? ". Only ranges with a replica that may have missed a write since the last comparison"
                                             + " are compared."
                                     : "."),
-                    s -> "nodetool repair --full --preview" + inDcOptions(List.of(s.source(), s.datacenter())) + " -- KEYSPACE",
+                    s -> "nodetool repair --full --preview" + inDcOptions(List.of(s.source(), s.datacenter()))
+                            + " -- KEYSPACE",
                     new ClientImpact("Every node reads its data once to build Merkle trees, as for a repair."),
                     ResidualRisk.NONE),
             new StepDescription<>(

@@ -47,11 +47,12 @@ final class GeneralStepDescriptions {
                                     + " datacenters: keep your backups.")),
             new StepDescription<>(
                     ProvisionNodes.class,
-                    s -> describeNodes(s.nodes()) + " run " + s.software() + " " + s.version() + " in " + code(s.datacenter())
+                    s -> describeNodes(s.nodes()) + " run " + s.software() + " " + s.version() + " in "
+                            + code(s.datacenter())
                             + ", with " + settings(s.settings()) + "."
                             + s.nodeSettings().orElse(Map.of()).entrySet().stream()
-                                    .map(nodeSettings ->
-                                            " " + code(nodeSettings.getKey()) + " also has " + settings(nodeSettings.getValue()) + ".")
+                                    .map(nodeSettings -> " " + code(nodeSettings.getKey()) + " also has "
+                                            + settings(nodeSettings.getValue()) + ".")
                                     .collect(Collectors.joining()),
                     noCommand(),
                     ClientImpact.NONE,

@@ -57,7 +57,8 @@ final class KafkaStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     MovePartitions.class,
-                    s -> "Every replica of every partition is on " + describeBrokerIds(s.destination()) + " and none on "
+                    s -> "Every replica of every partition is on " + describeBrokerIds(s.destination())
+                            + " and none on "
                             + describeBrokerIds(s.source())
                             + ", all in sync. Each broker copies up to " + s.batch() + " partitions at a time; "
                             + (s.crossesOnce()
@@ -66,7 +67,8 @@ final class KafkaStepDescriptions {
                             + s.throttleBytesPerSecond()
                                     .map(KafkaStepDescriptions::describeThrottle)
                                     .orElse(""),
-                    s -> "kafka-reassign-partitions.sh" + BOOTSTRAP_OPTION + "--generate --topics-to-move-json-file topics.json"
+                    s -> "kafka-reassign-partitions.sh" + BOOTSTRAP_OPTION
+                            + "--generate --topics-to-move-json-file topics.json"
                             + " --broker-list " + joinIds(s.destination())
                             + "; then --execute --reassignment-json-file plan.json"
                             + s.throttleBytesPerSecond()

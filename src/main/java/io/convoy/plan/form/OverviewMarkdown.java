@@ -38,7 +38,8 @@ final class OverviewMarkdown {
         String freeSpaceText = site.free()
                 .map(size -> "<br/>at least " + size + " of disk free on each")
                 .orElse("");
-        return (site.name() + "<br/>" + site.place() + "<br/>" + site.machines()).replace("\"", "#quot;") + freeSpaceText;
+        return (site.name() + "<br/>" + site.place() + "<br/>" + site.machines()).replace("\"", "#quot;")
+                + freeSpaceText;
     }
 
     private static String describeData(Overview overview) {

@@ -23,7 +23,8 @@ final class PhaseStepsMarkdown {
             for (StepText step : group.detailedSteps()) {
                 String reason = step.planned().why();
                 paragraphs.add("**`" + step.id() + "` " + step.planned().title() + "**");
-                paragraphs.add(renderDetails(step, reason.equals(previousReason) ? "as for the previous step." : reason));
+                paragraphs.add(
+                        renderDetails(step, reason.equals(previousReason) ? "as for the previous step." : reason));
                 previousReason = reason;
             }
             if (!group.summarisedSteps().isEmpty()) {

@@ -140,7 +140,8 @@ public record PlanDocument(
     }
 
     private static StepGroup toStepGroup(List<PlannedStep> steps, ClusterName cluster) {
-        return new StepGroup(steps.stream().map(step -> StepText.of(step, cluster)).toList());
+        return new StepGroup(
+                steps.stream().map(step -> StepText.of(step, cluster)).toList());
     }
 
     private static boolean areSimilar(PlannedStep first, PlannedStep second) {

@@ -123,7 +123,10 @@ public final class PlanMarkdown {
                 List.of("", "Subject", "Finding", "What to do"),
                 plan.findings().stream()
                         .map(finding -> List.of(
-                                severityLabel(finding.severity()), finding.subject(), finding.message(), finding.remedy()))
+                                severityLabel(finding.severity()),
+                                finding.subject(),
+                                finding.message(),
+                                finding.remedy()))
                         .toList());
     }
 
@@ -138,7 +141,8 @@ public final class PlanMarkdown {
     private void writeSteps() {
         writeParagraph("## Steps");
         for (PlanDocument.Chapter chapter : document.chapters()) {
-            writeParagraph("### " + chapter.phase().number() + ". " + chapter.phase().heading());
+            writeParagraph(
+                    "### " + chapter.phase().number() + ". " + chapter.phase().heading());
             PhaseStepsMarkdown.render(chapter.groups()).forEach(this::writeParagraph);
         }
     }
@@ -153,13 +157,16 @@ public final class PlanMarkdown {
                 + plan.pointOfNoReturn()
                         .map(id -> ". After `" + id + "` no rollback is possible.")
                         .orElse("."));
-        writeParagraph("How long it takes depends on how far the plan was carried out; each step is expected to take as long"
-                + " to undo as to do:");
+        writeParagraph(
+                "How long it takes depends on how far the plan was carried out; each step is expected to take as long"
+                        + " to undo as to do:");
         writeTable(
                 List.of("From phase", "Takes about"),
                 phases.estimateRollbacks().stream()
                         .map(estimate -> List.of(
-                                estimate.phase().number() + ". " + estimate.phase().heading(), describeDuration(estimate)))
+                                estimate.phase().number() + ". "
+                                        + estimate.phase().heading(),
+                                describeDuration(estimate)))
                         .toList());
         List<List<String>> rows = new ArrayList<>();
         for (PlanDocument.StepText step : document.rollback()) {

@@ -46,7 +46,8 @@ final class TwoClusterStepDescriptions {
                                                     .map(prefix -> ", named " + code(prefix + "…") + ",")
                                                     .orElse("") + " have " + code(settings.toString()) + ".")
                                     .orElse("."),
-                    s -> "kafka-topics.sh" + bootstrapOption(s.source()) + " --describe; kafka-topics.sh" + bootstrapOption(s.destination())
+                    s -> "kafka-topics.sh" + bootstrapOption(s.source()) + " --describe; kafka-topics.sh"
+                            + bootstrapOption(s.destination())
                             + " --create --topic NAME --partitions N --replication-factor N, for each topic",
                     ClientImpact.NONE,
                     new ResidualRisk("The settings of the brokers themselves.")),
@@ -61,8 +62,8 @@ final class TwoClusterStepDescriptions {
                     DropTopics.class,
                     s -> "No topic of " + code(s.source()) + " is in " + code(s.destination())
                             + "; their records had been read, or an override had named them as lost.",
-                    s -> "kafka-topics.sh" + bootstrapOption(s.destination()) + " --delete --topic NAME, for each topic of "
-                            + s.source(),
+                    s -> "kafka-topics.sh" + bootstrapOption(s.destination())
+                            + " --delete --topic NAME, for each topic of " + s.source(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -77,7 +78,8 @@ final class TwoClusterStepDescriptions {
                     AwaitQuiet.class,
                     s -> "No record was written to " + code(s.datacenter()) + " between two checks, "
                             + DurationText.format(s.apart()) + " apart.",
-                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.datacenter()) + ", twice: the offsets stay the same",
+                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.datacenter())
+                            + ", twice: the offsets stay the same",
                     ClientImpact.NONE,
                     new ResidualRisk(
                             "A producer that is idle for longer than the time between the checks and then writes to the old"
@@ -111,7 +113,8 @@ final class TwoClusterStepDescriptions {
                             + (s.behind() == 0
                                     ? ", up to the last record."
                                     : ", except for at most " + s.behind() + " records."),
-                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.source()) + "; kafka-get-offsets.sh" + bootstrapOption(s.destination()),
+                    s -> "kafka-get-offsets.sh" + bootstrapOption(s.source()) + "; kafka-get-offsets.sh"
+                            + bootstrapOption(s.destination()),
                     new ClientImpact("The source brokers send all their data once."),
                     new ResidualRisk("Transactions: their records arrive one by one.")),
             new StepDescription<>(

@@ -59,7 +59,9 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
                     - countsBySize.values().stream().mapToLong(Long::longValue).sum();
             return Stream.concat(
                             countsBySize.entrySet().stream().map(type -> type.getValue() + " × " + type.getKey()),
-                            nodesWithoutSize == 0 ? Stream.empty() : Stream.of(nodesWithoutSize + (nodesWithoutSize == 1 ? " node" : " nodes")))
+                            nodesWithoutSize == 0
+                                    ? Stream.empty()
+                                    : Stream.of(nodesWithoutSize + (nodesWithoutSize == 1 ? " node" : " nodes")))
                     .collect(Collectors.joining(", "));
         }
     }
@@ -93,8 +95,8 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
     private static List<Share> computeShares(Map<String, ByteSize> data) {
         long totalBytes = data.values().stream().mapToLong(ByteSize::bytes).sum();
         Map<String, ByteSize> parts = new TreeMap<>();
-        data.forEach(
-                (name, size) -> parts.merge(size.bytes() > totalBytes / MIN_SHARE_DIVISOR ? name : OTHERS, size, ByteSize::plus));
+        data.forEach((name, size) ->
+                parts.merge(size.bytes() > totalBytes / MIN_SHARE_DIVISOR ? name : OTHERS, size, ByteSize::plus));
         parts.replaceAll((name, size) -> size.roundUpToPowerOfTwo());
         return parts.entrySet().stream()
                 .filter(part -> part.getValue().bytes() > 0)

@@ -39,7 +39,10 @@ public record PlanPhases(List<Phase> all) {
     public record RollbackEstimate(Phase phase, Duration workTime, Duration operatorWait) {
 
         private RollbackEstimate including(Phase nextPhase) {
-            return new RollbackEstimate(nextPhase, workTime.plus(estimateUndo(nextPhase, false)), operatorWait.plus(estimateUndo(nextPhase, true)));
+            return new RollbackEstimate(
+                    nextPhase,
+                    workTime.plus(estimateUndo(nextPhase, false)),
+                    operatorWait.plus(estimateUndo(nextPhase, true)));
         }
 
         /**

@@ -45,8 +45,8 @@ public record StepDraft(
 
     /** Numbers the drafts in the given order, in increments of ten. A repeated slug gets a counter as a suffix. */
     public static List<PlannedStep> assignIds(List<StepDraft> drafts) {
-        int digits =
-                Math.max(MIN_DIGITS, String.valueOf(drafts.size() * NUMBER_INCREMENT).length());
+        int digits = Math.max(
+                MIN_DIGITS, String.valueOf(drafts.size() * NUMBER_INCREMENT).length());
         List<PlannedStep> steps = new ArrayList<>();
         Map<String, Integer> occurrences = new HashMap<>();
         for (StepDraft draft : drafts) {

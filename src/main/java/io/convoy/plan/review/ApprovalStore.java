@@ -1,8 +1,8 @@
 package io.convoy.plan.review;
 
-import io.convoy.database.PartialReadResult;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
+import io.convoy.database.PartialReadResult;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -27,7 +27,9 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
 
     Map<ClusterName, Approval> findAllActive() {
         List<ApprovalRow> rows = list("withdrawnAt is null");
-        return PartialReadResult.readRows("approval", rows.stream(), row -> row.cluster, ApprovalRow::toApproval).values().stream()
+        return PartialReadResult.readRows("approval", rows.stream(), row -> row.cluster, ApprovalRow::toApproval)
+                .values()
+                .stream()
                 .collect(Collectors.toMap(Approval::cluster, Function.identity()));
     }
 

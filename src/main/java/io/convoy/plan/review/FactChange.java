@@ -30,7 +30,8 @@ public record FactChange(String name, Optional<String> oldValue, Optional<String
             Optional<Fact> oldFact = Optional.ofNullable(before.get(name));
             Optional<Fact> newFact = Optional.ofNullable(after.get(name));
             if (!oldFact.map(Fact::value).equals(newFact.map(Fact::value))) {
-                changes.add(new FactChange(name, oldFact.map(Fact::value), newFact.map(Fact::value), higherWeight(oldFact, newFact)));
+                changes.add(new FactChange(
+                        name, oldFact.map(Fact::value), newFact.map(Fact::value), higherWeight(oldFact, newFact)));
             }
         }
         return changes;

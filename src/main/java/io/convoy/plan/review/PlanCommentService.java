@@ -3,10 +3,10 @@ package io.convoy.plan.review;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
+import io.convoy.base.Plurals;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
-import io.convoy.base.Plurals;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -98,8 +98,8 @@ public class PlanCommentService {
                     "The plan of cluster " + cluster + " has " + Plurals.format(openComments.size(), "open comment")
                             + ": answer and resolve them first",
                     openComments.stream()
-                            .map(comment ->
-                                    Problem.at("", comment.by() + " on " + comment.describeLocation() + ": " + comment.text()))
+                            .map(comment -> Problem.at(
+                                    "", comment.by() + " on " + comment.describeLocation() + ": " + comment.text()))
                             .toList());
         }
     }

@@ -110,7 +110,8 @@ public record PlanDifference(
 
     private static List<FieldChange> fieldsBetween(JsonNode earlier, JsonNode later) {
         return JsonChange.between(earlier, later, JsonChange::findObjectMembers).stream()
-                .map(change -> new FieldChange(toJsonPointer(change), toJsonText(change.before()), toJsonText(change.after())))
+                .map(change ->
+                        new FieldChange(toJsonPointer(change), toJsonText(change.before()), toJsonText(change.after())))
                 .toList();
     }
 

@@ -27,7 +27,8 @@ public record PlanReview(
     }
 
     public boolean isApproved() {
-        return approval.filter(active -> active.revision() == revision.revision()).isPresent();
+        return approval.filter(active -> active.revision() == revision.revision())
+                .isPresent();
     }
 
     /** Returns the steps that are unchanged since the approved revision. */

@@ -3,10 +3,10 @@ package io.convoy.plan.review;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
+import io.convoy.base.Plurals;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.base.Plurals;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.plan.model.ChangePlan;
@@ -69,7 +69,8 @@ public class PlanService {
         List<Finding> extraFindings = checks.stream()
                 .flatMap(check -> check.checkPlan(stored.cluster(), plan).stream())
                 .toList();
-        return ledger.saveIfChanged(plan.withFindings(extraFindings).withFacts(ProvisioningFacts.of(stored.cluster())), actor);
+        return ledger.saveIfChanged(
+                plan.withFindings(extraFindings).withFacts(ProvisioningFacts.of(stored.cluster())), actor);
     }
 
     /**
@@ -123,7 +124,8 @@ public class PlanService {
     @Transactional
     public PlanDifference compareRevisions(ClusterName cluster, int earlier, int later) {
         return PlanDifference.between(
-                requireRevision(cluster, earlier).plan(), requireRevision(cluster, later).plan());
+                requireRevision(cluster, earlier).plan(),
+                requireRevision(cluster, later).plan());
     }
 
     /** Compares a plan's facts with the live cluster, outside any transaction. */
@@ -187,7 +189,8 @@ public class PlanService {
     private StalenessVerdict checkStaleness(PlanRevision revision) {
         Cluster cluster = inventory.get(revision.cluster()).cluster();
         List<Fact> currentFacts = Stream.concat(
-                        planners.requirePlannerFor(cluster).readFacts(cluster).stream(), ProvisioningFacts.of(cluster).stream())
+                        planners.requirePlannerFor(cluster).readFacts(cluster).stream(),
+                        ProvisioningFacts.of(cluster).stream())
                 .toList();
         return StalenessVerdict.of(revision.plan().facts(), currentFacts);
     }
@@ -206,8 +209,8 @@ public class PlanService {
                 .toList();
         if (!blockers.isEmpty()) {
             throw Refusal.conflict(
-                    "The plan of cluster " + plan.cluster() + " is blocked by " + Plurals.format(blockers.size(), "finding")
-                            + ": fix what it names and plan again",
+                    "The plan of cluster " + plan.cluster() + " is blocked by "
+                            + Plurals.format(blockers.size(), "finding") + ": fix what it names and plan again",
                     blockers);
         }
     }

@@ -1,12 +1,12 @@
 package io.convoy.plan.review;
 
-import io.convoy.database.PartialReadResult;
-import io.convoy.database.Unreadable;
-import io.convoy.database.UnreadableRowSource;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
+import io.convoy.database.PartialReadResult;
+import io.convoy.database.Unreadable;
+import io.convoy.database.UnreadableRowSource;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;

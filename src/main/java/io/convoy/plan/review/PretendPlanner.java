@@ -61,8 +61,15 @@ final class PretendPlanner implements Planner {
 
     private static StepDraft pretendStep(String phase, String activity, Duration totalDuration, int percent) {
         Duration stepDuration = totalDuration.multipliedBy(percent).dividedBy(100);
-        return StepDraft.of(phase, phase, "Pretend: " + activity, new GeneralStep.Pretend(activity, stepDuration), stepDuration)
-                .undoneBy(new GeneralStep.Pretend("undoing " + activity, stepDuration.dividedBy(2)), "Takes half as long");
+        return StepDraft.of(
+                        phase,
+                        phase,
+                        "Pretend: " + activity,
+                        new GeneralStep.Pretend(activity, stepDuration),
+                        stepDuration)
+                .undoneBy(
+                        new GeneralStep.Pretend("undoing " + activity, stepDuration.dividedBy(2)),
+                        "Takes half as long");
     }
 
     private static StepDraft gateStep(String question) {

@@ -17,11 +17,14 @@ final class ProvisioningFacts {
     static List<Fact> of(Cluster cluster) {
         Provisioning provisioning = Provisioning.of(cluster);
         List<Fact> facts = new ArrayList<>();
-        provisioning.provisioner()
+        provisioning
+                .provisioner()
                 .ifPresent(name -> facts.add(new Fact("inventory.target.provisioner", name, Fact.Weight.REVIEW)));
-        provisioning.version()
+        provisioning
+                .version()
                 .ifPresent(version -> facts.add(new Fact("inventory.target.version", version, Fact.Weight.BINDING)));
-        provisioning.settings()
+        provisioning
+                .settings()
                 .forEach((key, value) ->
                         facts.add(new Fact("inventory.target.settings." + key, value, Fact.Weight.BINDING)));
         return facts;

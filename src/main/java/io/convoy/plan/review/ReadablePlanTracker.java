@@ -14,7 +14,10 @@ final class ReadablePlanTracker {
 
     /** Returns the next batch of ids that are not yet known to be readable. */
     synchronized List<Long> selectNextBatch(List<Long> ids) {
-        return ids.stream().filter(id -> !readableIds.contains(id)).limit(BATCH_SIZE).toList();
+        return ids.stream()
+                .filter(id -> !readableIds.contains(id))
+                .limit(BATCH_SIZE)
+                .toList();
     }
 
     /** Marks all rows except the unreadable ones as readable, and returns {@code unreadable} unchanged. */

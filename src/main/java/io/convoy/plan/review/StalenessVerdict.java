@@ -70,8 +70,14 @@ public sealed interface StalenessVerdict {
             return Optional.empty();
         }
         int maxListed = 5;
-        String listedChanges = significantChanges.stream().limit(maxListed).map(FactChange::toString).collect(Collectors.joining("; "));
-        String suffix = significantChanges.size() > maxListed ? "; and " + (significantChanges.size() - maxListed) + " more" : "";
-        return Optional.of("the cluster has changed since it was planned (" + listedChanges + suffix + "): plan it again");
+        String listedChanges = significantChanges.stream()
+                .limit(maxListed)
+                .map(FactChange::toString)
+                .collect(Collectors.joining("; "));
+        String suffix = significantChanges.size() > maxListed
+                ? "; and " + (significantChanges.size() - maxListed) + " more"
+                : "";
+        return Optional.of(
+                "the cluster has changed since it was planned (" + listedChanges + suffix + "): plan it again");
     }
 }

@@ -74,7 +74,8 @@ public final class ClusterAdmission {
 
     private Optional<WithholdReason> findWithholdReason(ProgramMember member) {
         return findHold(member, situation.holds(), situation.now())
-                .or(() -> reasonsByWave.computeIfAbsent(member.wave().name(), name -> waveProgress.findWithholdReason(member.wave())))
+                .or(() -> reasonsByWave.computeIfAbsent(
+                        member.wave().name(), name -> waveProgress.findWithholdReason(member.wave())))
                 .or(() -> checkWaveMembership(member))
                 .or(() -> situation.progressOf(member).planProblem().map(WithholdReason.Unready::new))
                 .or(() -> waveProgress.checkPilots(member))
@@ -96,9 +97,11 @@ public final class ClusterAdmission {
             if (progress.phase() != Phase.SUCCEEDED) {
                 return Optional.of(new WithholdReason.After(prerequisite.subject(), progress.phase()));
             }
-            Optional<Instant> soakEnd = progress.findSoakEnd(prerequisite.wave().clusterSoakDuration(), situation.now());
+            Optional<Instant> soakEnd =
+                    progress.findSoakEnd(prerequisite.wave().clusterSoakDuration(), situation.now());
             if (soakEnd.isPresent()) {
-                return Optional.of(new WithholdReason.Soaking(prerequisite.cluster().value(), soakEnd.get()));
+                return Optional.of(
+                        new WithholdReason.Soaking(prerequisite.cluster().value(), soakEnd.get()));
             }
         }
         return Optional.empty();

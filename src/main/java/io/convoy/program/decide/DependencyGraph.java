@@ -1,8 +1,8 @@
 package io.convoy.program.decide;
 
 import io.convoy.program.model.Dependency;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.Selector;
 import java.util.ArrayList;
@@ -24,7 +24,8 @@ public final class DependencyGraph {
             for (int dependent : findMatchingIndexes(assignments, dependency.clusters())) {
                 for (int prerequisite : prerequisiteIndexes) {
                     if (dependency.requiresWaiting(
-                            assignments.get(dependent).subject(), assignments.get(prerequisite).subject())) {
+                            assignments.get(dependent).subject(),
+                            assignments.get(prerequisite).subject())) {
                         prerequisites.get(dependent).add(prerequisite);
                     }
                 }
@@ -76,7 +77,8 @@ public final class DependencyGraph {
         return List.of();
     }
 
-    private static List<Integer> findCycleFrom(int index, List<List<Integer>> prerequisites, List<Integer> path, Set<Integer> acyclicNodes) {
+    private static List<Integer> findCycleFrom(
+            int index, List<List<Integer>> prerequisites, List<Integer> path, Set<Integer> acyclicNodes) {
         if (acyclicNodes.contains(index)) {
             return List.of();
         }

@@ -15,7 +15,8 @@ public final class FailureThresholds {
         WaveProgress progress = WaveProgress.of(roster, situation);
         return roster.program().waves().stream()
                 .filter(wave -> situation.waveStatusOf(wave.name()).state() == WaveState.STARTED)
-                .flatMap(wave -> progress.checkFailureLimits(wave).stream().map(reason -> new Breach(wave, reason.description())))
+                .flatMap(wave -> progress.checkFailureLimits(wave).stream()
+                        .map(reason -> new Breach(wave, reason.description())))
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package io.convoy.program.decide;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.Refusal;
 import io.convoy.base.NearestWord;
+import io.convoy.base.Refusal;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
@@ -42,7 +42,8 @@ public record HoldScope(String value) {
     public boolean covers(SchedulingSubject subject) {
         return value.equals("program")
                 || value.equals(CLUSTER_PREFIX + subject.name())
-                || subject.traits().valuesIn(Dimension.REGION).stream().anyMatch(region -> value.equals("region:" + region));
+                || subject.traits().valuesIn(Dimension.REGION).stream()
+                        .anyMatch(region -> value.equals("region:" + region));
     }
 
     /** Counts the clusters that this scope covers, in the program and in the rest of the inventory. */

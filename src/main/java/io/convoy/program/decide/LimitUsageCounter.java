@@ -70,7 +70,8 @@ final class LimitUsageCounter {
         return IntStream.range(0, used.length)
                 .mapToObj(index -> {
                     LimitSlot slot = roster.slots().get(index);
-                    return new LimitUse(slot.description(), used[index], slot.bound().max());
+                    return new LimitUse(
+                            slot.description(), used[index], slot.bound().max());
                 })
                 .toList();
     }
@@ -78,7 +79,8 @@ final class LimitUsageCounter {
     void addShares(ProgramMember member) {
         boolean pastPointOfNoReturn = situation.progressOf(member).pastPointOfNoReturn();
         for (ProgramMember.LimitShare share : member.shares()) {
-            boolean countsPointOfNoReturn = roster.slots().get(share.slot()).bound().measure() == LimitMeasure.PAST_RETURN;
+            boolean countsPointOfNoReturn =
+                    roster.slots().get(share.slot()).bound().measure() == LimitMeasure.PAST_RETURN;
             used[share.slot()] += countsPointOfNoReturn ? (pastPointOfNoReturn ? 1 : 0) : share.amount();
         }
     }
@@ -96,6 +98,9 @@ final class LimitUsageCounter {
             return new WithholdReason.OverLimit(slot.description(), share.amount());
         }
         return new WithholdReason.AtLimit(
-                slot.description(), used[share.slot()], share.amount(), Optional.ofNullable(earliestSoakEnd[share.slot()]));
+                slot.description(),
+                used[share.slot()],
+                share.amount(),
+                Optional.ofNullable(earliestSoakEnd[share.slot()]));
     }
 }

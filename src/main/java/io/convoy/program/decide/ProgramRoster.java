@@ -1,8 +1,8 @@
 package io.convoy.program.decide;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.SchedulingSubject;
 import io.convoy.program.times.OpenTimesFactory;
 import java.util.ArrayList;
@@ -38,7 +38,8 @@ public final class ProgramRoster {
      */
     public static ProgramRoster of(Program program, List<SchedulingSubject> fleet) {
         List<WaveAssigner.WaveAssignment> assignments = WaveAssigner.assignClusters(program, fleet);
-        LimitSlotRegistry slotRegistry = new LimitSlotRegistry(program.limits().bounds(), program.durationModelOrDefault());
+        LimitSlotRegistry slotRegistry =
+                new LimitSlotRegistry(program.limits().bounds(), program.durationModelOrDefault());
         OpenTimesFactory openTimesFactory = new OpenTimesFactory(program.windows(), program.freezes());
         List<List<Integer>> prerequisites = DependencyGraph.buildPrerequisites(program, assignments);
         List<ProgramMember> members = new ArrayList<>();

@@ -22,7 +22,8 @@ public final class StepAdmission {
     private StepAdmission() {}
 
     /** Returns the hold or closed window that withholds the step, if any. */
-    public static Optional<WithholdReason> findWithholdReason(ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
+    public static Optional<WithholdReason> findWithholdReason(
+            ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
         if (nextStep.started() && !nextStep.interruptible()) {
             return Optional.empty();
         }
@@ -34,7 +35,8 @@ public final class StepAdmission {
      * Returns the limit that prevents a cluster from passing its point of no return, if any. Call this only for the
      * step that passes it.
      */
-    public static Optional<WithholdReason> checkPointOfNoReturnLimits(ProgramRoster roster, ProgramSituation situation, ProgramMember member) {
+    public static Optional<WithholdReason> checkPointOfNoReturnLimits(
+            ProgramRoster roster, ProgramSituation situation, ProgramMember member) {
         // A cluster that has started this step is already counted.
         return situation.progressOf(member).pastPointOfNoReturn()
                 ? Optional.empty()
@@ -45,6 +47,7 @@ public final class StepAdmission {
         Duration requiredOpenTime = nextStep.interruptible() ? Duration.ZERO : nextStep.p90Duration();
         return member.open().isOpenFor(requiredOpenTime, now)
                 ? Optional.empty()
-                : Optional.of(new WithholdReason.Closed(requiredOpenTime, member.open().findNextOpening(requiredOpenTime, now)));
+                : Optional.of(new WithholdReason.Closed(
+                        requiredOpenTime, member.open().findNextOpening(requiredOpenTime, now)));
     }
 }

@@ -3,8 +3,8 @@ package io.convoy.program.decide;
 import io.convoy.base.ClusterName;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.Wave;
-import io.convoy.program.selection.Selector;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.Selector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,7 +24,8 @@ final class WaveAssigner {
     /** Returns the assignments in admission order: by wave, and within a wave by that wave's own ordering. */
     static List<WaveAssignment> assignClusters(Program program, List<SchedulingSubject> fleet) {
         Map<ClusterName, SchedulingSubject> unassigned = fleet.stream()
-                .collect(Collectors.toMap(SchedulingSubject::name, Function.identity(), (a, b) -> a, LinkedHashMap::new));
+                .collect(Collectors.toMap(
+                        SchedulingSubject::name, Function.identity(), (a, b) -> a, LinkedHashMap::new));
         List<List<SchedulingSubject>> byWave = new ArrayList<>();
         for (Wave wave : program.waves()) {
             List<SchedulingSubject> namedClusters = new ArrayList<>();
@@ -49,7 +50,8 @@ final class WaveAssigner {
         return assignments;
     }
 
-    private static void moveSelectedClusters(Selector selector, Map<ClusterName, SchedulingSubject> unassigned, List<SchedulingSubject> waveClusters) {
+    private static void moveSelectedClusters(
+            Selector selector, Map<ClusterName, SchedulingSubject> unassigned, List<SchedulingSubject> waveClusters) {
         List<SchedulingSubject> selected = unassigned.values().stream()
                 .filter(selector::matches)
                 .sorted(Comparator.comparing(SchedulingSubject::name))
@@ -58,12 +60,14 @@ final class WaveAssigner {
         waveClusters.addAll(selected);
     }
 
-    private static List<SchedulingSubject> orderWithinWave(Wave wave, Program program, List<SchedulingSubject> subjects) {
+    private static List<SchedulingSubject> orderWithinWave(
+            Wave wave, Program program, List<SchedulingSubject> subjects) {
         return switch (wave.order().orElse(Wave.Order.LISTED)) {
             case LISTED -> subjects;
             case SMALLEST_FIRST ->
                 subjects.stream()
-                        .sorted(Comparator.comparingLong(SchedulingSubject::dataBytes).thenComparing(SchedulingSubject::name))
+                        .sorted(Comparator.comparingLong(SchedulingSubject::dataBytes)
+                                .thenComparing(SchedulingSubject::name))
                         .toList();
             case LONGEST_FIRST -> LongestChain.sortLongestFirst(subjects, program.dependencies());
         };

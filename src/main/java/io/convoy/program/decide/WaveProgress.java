@@ -1,7 +1,7 @@
 package io.convoy.program.decide;
 
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import java.time.Instant;
 import java.util.HashMap;
@@ -42,7 +42,9 @@ final class WaveProgress {
     private void countMember(ProgramMember member) {
         ClusterProgress progress = situation.progressOf(member);
         // A wave's members are consecutive in the roster, so only the first needs a map lookup.
-        ClusterTally waveCounts = member.placeInWave() > 0 ? currentWaveCounts : countsOf(member.wave().name());
+        ClusterTally waveCounts = member.placeInWave() > 0
+                ? currentWaveCounts
+                : countsOf(member.wave().name());
         currentWaveCounts = waveCounts;
         boolean isPilot = member.isPilot();
         boolean ended = progress.phase().hasEnded();
@@ -58,8 +60,9 @@ final class WaveProgress {
             programCounts.failed++;
         }
         if (isPilot && ended) {
-            waveCounts.pilotsSoakEnd =
-                    laterOf(waveCounts.pilotsSoakEnd, progress.since().plus(member.wave().clusterSoakDuration()));
+            waveCounts.pilotsSoakEnd = laterOf(
+                    waveCounts.pilotsSoakEnd,
+                    progress.since().plus(member.wave().clusterSoakDuration()));
         } else if (isPilot) {
             waveCounts.unfinishedPilots++;
         }
@@ -98,10 +101,12 @@ final class WaveProgress {
         ClusterTally waveCounts = countsOf(wave.name());
         int acknowledged = situation.waveStatusOf(wave.name()).acknowledgedFailures();
         Optional<WithholdReason> waveReason = wave.failures()
-                .filter(failureLimit -> waveCounts.failed - acknowledged > failureLimit.maxTolerated(waveCounts.clusters))
+                .filter(failureLimit ->
+                        waveCounts.failed - acknowledged > failureLimit.maxTolerated(waveCounts.clusters))
                 .map(failureLimit -> tooManyFailures(waveCounts, "wave " + wave.name()));
         return waveReason.or(() -> program.failures()
-                .filter(failureLimit -> programCounts.failed - totalAcknowledgedFailures() > failureLimit.maxTolerated(programCounts.clusters))
+                .filter(failureLimit -> programCounts.failed - totalAcknowledgedFailures()
+                        > failureLimit.maxTolerated(programCounts.clusters))
                 .map(failureLimit -> tooManyFailures(programCounts, "the program")));
     }
 

@@ -107,7 +107,8 @@ public sealed interface WithholdReason {
     record Pilots(Wave wave, int remaining) implements WithholdReason {
         @Override
         public String description() {
-            return remaining + " of the " + wave.pilotCount() + " pilots of wave " + wave.name() + " have not moved yet";
+            return remaining + " of the " + wave.pilotCount() + " pilots of wave " + wave.name()
+                    + " have not moved yet";
         }
     }
 
@@ -119,10 +120,11 @@ public sealed interface WithholdReason {
                 case NOT_STARTED -> "It comes after " + prerequisite.name() + ", which has not started";
                 case MOVING -> "It comes after " + prerequisite.name() + ", which is moving";
                 case ROLLED_BACK ->
-                    "It comes after " + prerequisite.name() + ", which was rolled back or abandoned: start that one again";
+                    "It comes after " + prerequisite.name()
+                            + ", which was rolled back or abandoned: start that one again";
                 case SKIPPED ->
-                    "It comes after " + prerequisite.name() + ", which is skipped: remove the dependency or skip this one,"
-                            + " too";
+                    "It comes after " + prerequisite.name()
+                            + ", which is skipped: remove the dependency or skip this one," + " too";
                 case SUCCEEDED -> "It comes after " + prerequisite.name();
             };
         }

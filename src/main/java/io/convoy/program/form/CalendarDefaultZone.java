@@ -23,7 +23,9 @@ public final class CalendarDefaultZone {
      */
     public static ZoneId determine(String calendar) {
         List<String> lines = RecurrenceRuleValidator.unfoldLines(calendar).toList();
-        return hasEventWithoutZone(lines) ? findDeclaredZone(lines).orElseThrow(CalendarDefaultZone::zoneRequired) : Window.DEFAULT_ZONE;
+        return hasEventWithoutZone(lines)
+                ? findDeclaredZone(lines).orElseThrow(CalendarDefaultZone::zoneRequired)
+                : Window.DEFAULT_ZONE;
     }
 
     private static Optional<ZoneId> findDeclaredZone(List<String> lines) {

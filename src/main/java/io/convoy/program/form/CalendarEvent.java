@@ -40,7 +40,8 @@ final class CalendarEvent {
     private final ExcludedOccurrences overridden;
     private final ExcludedOccurrences excluded;
 
-    private CalendarEvent(VEvent event, DateStart start, CalendarTimeResolver timeResolver, ExcludedOccurrences overridden) {
+    private CalendarEvent(
+            VEvent event, DateStart start, CalendarTimeResolver timeResolver, ExcludedOccurrences overridden) {
         this.event = event;
         this.start = start;
         this.timeResolver = timeResolver;
@@ -93,12 +94,14 @@ final class CalendarEvent {
 
     private boolean isNotExcluded(LocalDateTime startTime) {
         Instant instant = toInstant(startTime);
-        return !excluded.contains(startTime.toLocalDate(), instant) && !overridden.contains(startTime.toLocalDate(), instant);
+        return !excluded.contains(startTime.toLocalDate(), instant)
+                && !overridden.contains(startTime.toLocalDate(), instant);
     }
 
     private void addRecurrences(Recurrence rule, Instant until, Set<LocalDateTime> startTimes) {
         ICalDate ruleEnd = rule.getUntil();
-        Recurrence unboundedRule = new Recurrence.Builder(rule).until((ICalDate) null).build();
+        Recurrence unboundedRule =
+                new Recurrence.Builder(rule).until((ICalDate) null).build();
         Iterator<Date> dates = unboundedRule.getDateIterator(asUtcDate(start.getValue()), UTC_ZONE);
         for (int iterations = 0; dates.hasNext(); iterations++) {
             if (iterations > MAX_RECURRENCES) {
@@ -154,7 +157,8 @@ final class CalendarEvent {
         }
         return Math.max(
                 1,
-                findDuration().map(length -> length.toMillis() / Duration.ofDays(1).toMillis())
+                findDuration()
+                        .map(length -> length.toMillis() / Duration.ofDays(1).toMillis())
                         .orElse(1L));
     }
 

@@ -90,7 +90,9 @@ public final class CalendarFile {
         for (VEvent source : calendar.getEvents()) {
             RecurrenceId recurrenceId = source.getRecurrenceId();
             if (recurrenceId != null && recurrenceId.getValue() != null) {
-                overriddenByUid.computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences(timeResolver)).add(recurrenceId, recurrenceId.getValue());
+                overriddenByUid
+                        .computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences(timeResolver))
+                        .add(recurrenceId, recurrenceId.getValue());
             }
         }
         Map<CalendarEvent, VEvent> events = new LinkedHashMap<>();
@@ -98,8 +100,12 @@ public final class CalendarFile {
                 calendar.getMethod() != null && calendar.getMethod().isCancel();
         for (VEvent source : keepLatestVersions(calendar.getEvents())) {
             if (!allCancelled && !isCancelled(source)) {
-                ExcludedOccurrences overridden = source.getRecurrenceId() == null ? overriddenByUid.get(uidOf(source)) : null;
-                CalendarEvent.of(source, timeResolver, overridden == null ? new ExcludedOccurrences(timeResolver) : overridden)
+                ExcludedOccurrences overridden =
+                        source.getRecurrenceId() == null ? overriddenByUid.get(uidOf(source)) : null;
+                CalendarEvent.of(
+                                source,
+                                timeResolver,
+                                overridden == null ? new ExcludedOccurrences(timeResolver) : overridden)
                         .ifPresent(event -> events.put(event, source));
             }
         }
@@ -114,7 +120,8 @@ public final class CalendarFile {
         Map<String, Integer> maxSequences = new HashMap<>();
         events.forEach(event -> maxSequences.merge(versionKeyOf(event), sequenceOf(event), Math::max));
         return events.stream()
-                .filter(event -> uidOf(event).isEmpty() || sequenceOf(event) == maxSequences.getOrDefault(versionKeyOf(event), 0))
+                .filter(event -> uidOf(event).isEmpty()
+                        || sequenceOf(event) == maxSequences.getOrDefault(versionKeyOf(event), 0))
                 .toList();
     }
 
@@ -147,7 +154,8 @@ public final class CalendarFile {
                 occurrences.add(occurrence);
             }
             if (occurrences.size() > MAX_OCCURRENCES) {
-                throw Refusal.invalid("The calendar has more than " + MAX_OCCURRENCES + " events within two years", List.of());
+                throw Refusal.invalid(
+                        "The calendar has more than " + MAX_OCCURRENCES + " events within two years", List.of());
             }
         }
     }
@@ -160,7 +168,8 @@ public final class CalendarFile {
         LocalDate first = startTime.toLocalDate();
         LocalDate dayAfter = first.plusDays(event.lengthInDays());
         Span span = new Span(
-                first.atStartOfDay(zone).toInstant(), dayAfter.atStartOfDay(zone).toInstant());
+                first.atStartOfDay(zone).toInstant(),
+                dayAfter.atStartOfDay(zone).toInstant());
         return new Occurrence(event.summary(), busy, span, Optional.of(new DayRange(first, dayAfter.minusDays(1))));
     }
 
@@ -198,7 +207,8 @@ public final class CalendarFile {
      */
     private static Stream<String> splitIntoUtcSpans(Span span) {
         return Stream.iterate(span.from(), from -> from.isBefore(span.to()), from -> from.plus(Window.MAX_LENGTH))
-                .map(from -> toUtcDateTime(from) + "/" + toUtcDateTime(earlierOf(from.plus(Window.MAX_LENGTH), span.to())));
+                .map(from ->
+                        toUtcDateTime(from) + "/" + toUtcDateTime(earlierOf(from.plus(Window.MAX_LENGTH), span.to())));
     }
 
     private static Instant earlierOf(Instant first, Instant second) {

@@ -65,12 +65,17 @@ final class CalendarTimeResolver {
         // The parser keeps the TZID parameter only if it could not resolve the zone.
         String zoneName = property.getParameter("TZID");
         if (zoneName != null) {
-            return ZoneNames.findZone(zoneName).map(CalendarTimeResolver::converterForZone).orElseThrow(() -> unknownZone(zoneName));
+            return ZoneNames.findZone(zoneName)
+                    .map(CalendarTimeResolver::converterForZone)
+                    .orElseThrow(() -> unknownZone(zoneName));
         }
         TimezoneAssignment assignment = calendar.getTimezoneInfo().getTimezone(property);
         return assignment == null
                 ? converterForZone(defaultZone)
-                : zoneNameOf(assignment).flatMap(ZoneNames::findZone).map(CalendarTimeResolver::converterForZone).orElseGet(() -> converterForRules(assignment));
+                : zoneNameOf(assignment)
+                        .flatMap(ZoneNames::findZone)
+                        .map(CalendarTimeResolver::converterForZone)
+                        .orElseGet(() -> converterForRules(assignment));
     }
 
     private static LocalTimeConverter converterForZone(ZoneId zone) {

@@ -19,7 +19,11 @@ public final class JsonErrorTranslator {
 
     public static Problem toProblem(JsonProcessingException failure, String message) {
         JsonLocation location = Optional.ofNullable(failure.getLocation()).orElse(JsonLocation.NA);
-        return new Problem(Math.max(0, location.getLineNr()), Math.max(0, location.getColumnNr()), toJsonPointer(failure), message);
+        return new Problem(
+                Math.max(0, location.getLineNr()),
+                Math.max(0, location.getColumnNr()),
+                toJsonPointer(failure),
+                message);
     }
 
     /**
@@ -39,7 +43,8 @@ public final class JsonErrorTranslator {
             return "";
         }
         return mapping.getPath().stream()
-                .map(reference -> "/" + (reference.getFieldName() == null ? reference.getIndex() : reference.getFieldName()))
+                .map(reference ->
+                        "/" + (reference.getFieldName() == null ? reference.getIndex() : reference.getFieldName()))
                 .collect(Collectors.joining());
     }
 
@@ -48,6 +53,7 @@ public final class JsonErrorTranslator {
      * classes.
      */
     public static String rewordComplexKeyError(String message) {
-        return message.replaceFirst("Expected a field name \\(Scalar.*", "a key must be plain text, not a list or a mapping");
+        return message.replaceFirst(
+                "Expected a field name \\(Scalar.*", "a key must be plain text, not a list or a mapping");
     }
 }

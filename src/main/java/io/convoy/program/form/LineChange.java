@@ -40,11 +40,16 @@ public record LineChange(Kind kind, String text) {
             commonPrefix++;
         }
         int commonSuffix = 0;
-        while (commonSuffix < minLength - commonPrefix && oldLines.get(oldLines.size() - 1 - commonSuffix).equals(newLines.get(newLines.size() - 1 - commonSuffix))) {
+        while (commonSuffix < minLength - commonPrefix
+                && oldLines.get(oldLines.size() - 1 - commonSuffix)
+                        .equals(newLines.get(newLines.size() - 1 - commonSuffix))) {
             commonSuffix++;
         }
         List<LineChange> changes = new ArrayList<>(markAll(Kind.SAME, oldLines.subList(0, commonPrefix)));
-        changes.addAll(diffMiddle(oldLines.subList(commonPrefix, oldLines.size() - commonSuffix), newLines.subList(commonPrefix, newLines.size() - commonSuffix), maxLines));
+        changes.addAll(diffMiddle(
+                oldLines.subList(commonPrefix, oldLines.size() - commonSuffix),
+                newLines.subList(commonPrefix, newLines.size() - commonSuffix),
+                maxLines));
         changes.addAll(markAll(Kind.SAME, oldLines.subList(oldLines.size() - commonSuffix, oldLines.size())));
         return changes;
     }
@@ -54,7 +59,11 @@ public record LineChange(Kind kind, String text) {
         boolean[] included = new boolean[changes.size()];
         for (int index = 0; index < included.length; index++) {
             if (changes.get(index).kind() != Kind.SAME) {
-                Arrays.fill(included, Math.max(0, index - contextLines), Math.min(included.length, index + contextLines + 1), true);
+                Arrays.fill(
+                        included,
+                        Math.max(0, index - contextLines),
+                        Math.min(included.length, index + contextLines + 1),
+                        true);
             }
         }
         List<LineChange> excerpt = new ArrayList<>();
@@ -81,8 +90,8 @@ public record LineChange(Kind kind, String text) {
         // The library may split a replacement into several deltas; its removed lines are listed first.
         List<LineChange> added = new ArrayList<>();
         int next = 0;
-        for (AbstractDelta<String> delta :
-                DiffUtils.diff(oldLines, newLines, new MyersDiffWithLinearSpace<>()).getDeltas()) {
+        for (AbstractDelta<String> delta : DiffUtils.diff(oldLines, newLines, new MyersDiffWithLinearSpace<>())
+                .getDeltas()) {
             int start = delta.getSource().getPosition();
             if (start > next) {
                 changes.addAll(added);

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
-import io.convoy.base.Problem;
 import io.convoy.base.NearestWord;
+import io.convoy.base.Problem;
 import io.convoy.program.selection.Selector;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,9 @@ final class ProgramErrorTranslator {
     static Problem toProblem(JsonProcessingException e) {
         // Report a syntax error where the parser stopped, not at the last known key.
         JsonProcessingException parseError = e.getCause() instanceof JsonParseException cause ? cause : e;
-        return parseError instanceof JsonParseException ? toSyntaxProblem(parseError) : JsonErrorTranslator.toProblem(e, describeMappingError(e));
+        return parseError instanceof JsonParseException
+                ? toSyntaxProblem(parseError)
+                : JsonErrorTranslator.toProblem(e, describeMappingError(e));
     }
 
     /** Converts a syntax error. The YAML parser names several locations, and the last is where it failed. */
@@ -100,7 +102,9 @@ final class ProgramErrorTranslator {
                     ? "Write " + describeExpectedFormat(Selector.class, "")
                     : "'" + missingProperty.group(1) + "' is missing";
         }
-        return e instanceof MismatchedInputException mismatch ? describeWrongShape(mismatch) : JsonErrorTranslator.simplifyMessage(e.getOriginalMessage());
+        return e instanceof MismatchedInputException mismatch
+                ? describeWrongShape(mismatch)
+                : JsonErrorTranslator.simplifyMessage(e.getOriginalMessage());
     }
 
     private static String describeUnknownProperty(UnrecognizedPropertyException unknownProperty) {
@@ -108,8 +112,8 @@ final class ProgramErrorTranslator {
                 .map(Object::toString)
                 .sorted()
                 .toList();
-        return "There is no '" + unknownProperty.getPropertyName() + "' here: write one of " + String.join(", ", validNames)
-                + suggestAlternative(unknownProperty.getPropertyName(), validNames);
+        return "There is no '" + unknownProperty.getPropertyName() + "' here: write one of "
+                + String.join(", ", validNames) + suggestAlternative(unknownProperty.getPropertyName(), validNames);
     }
 
     /** Suggests the valid name that the input abbreviates, such as {@code Mon}, or else the most similar one. */

@@ -93,7 +93,8 @@ public final class ProgramSerializer {
             ProgramValidator.validate(program);
             return program;
         } catch (JsonProcessingException e) {
-            throw Refusal.invalid("This is not a program; nothing was changed", List.of(ProgramErrorTranslator.toProblem(e)));
+            throw Refusal.invalid(
+                    "This is not a program; nothing was changed", List.of(ProgramErrorTranslator.toProblem(e)));
         }
     }
 

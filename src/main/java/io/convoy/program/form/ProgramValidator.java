@@ -1,9 +1,9 @@
 package io.convoy.program.form;
 
 import io.convoy.base.ClusterName;
+import io.convoy.base.Plurals;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.base.Plurals;
 import io.convoy.program.decide.DependencyGraph;
 import io.convoy.program.model.FailureLimit;
 import io.convoy.program.model.Limit;
@@ -52,7 +52,8 @@ final class ProgramValidator {
         if (durationModel.nodeBytesPerSecond() < 1) {
             addProblem("/pace/bytesPerSecondPerNode", "The rate must be 1B or more");
         }
-        if (durationModel.preparationTime().isNegative() || durationModel.completionTime().isNegative()) {
+        if (durationModel.preparationTime().isNegative()
+                || durationModel.completionTime().isNegative()) {
             addProblem("/pace", "Preparation and completion cannot be negative");
         }
     }
@@ -111,11 +112,12 @@ final class ProgramValidator {
             }
             wave.clusters().stream()
                     .filter(cluster -> !clusters.add(cluster))
-                    .forEach(cluster ->
-                            addProblem(pointer + "/clusters", "Cluster '" + cluster + "' is in two waves: leave it in one"));
+                    .forEach(cluster -> addProblem(
+                            pointer + "/clusters", "Cluster '" + cluster + "' is in two waves: leave it in one"));
             wave.after().stream()
                     .filter(precedingWave -> program.findWave(precedingWave).isEmpty())
-                    .forEach(precedingWave -> addProblem(pointer + "/after", "There is no wave '" + precedingWave + "'"));
+                    .forEach(precedingWave ->
+                            addProblem(pointer + "/after", "There is no wave '" + precedingWave + "'"));
             if (wave.pilotCount() < 0) {
                 addProblem(pointer + "/pilots", "Write 0 pilots or more, not " + wave.pilotCount());
             }
@@ -160,12 +162,15 @@ final class ProgramValidator {
     }
 
     private void checkFailureLimit(String pointer, Optional<FailureLimit> failureLimit) {
-        failureLimit.filter(limit -> limit.count().isEmpty() && limit.share().isEmpty())
+        failureLimit
+                .filter(limit -> limit.count().isEmpty() && limit.share().isEmpty())
                 .ifPresent(limit -> addProblem(pointer, "Give a count, a share, or both"));
-        failureLimit.flatMap(FailureLimit::count)
+        failureLimit
+                .flatMap(FailureLimit::count)
                 .filter(count -> count < 0)
                 .ifPresent(count -> addProblem(pointer + "/count", "Write 0 or more, not " + count));
-        failureLimit.flatMap(FailureLimit::share)
+        failureLimit
+                .flatMap(FailureLimit::share)
                 .filter(share -> !(share >= 0 && share <= 1))
                 .ifPresent(share -> addProblem(pointer + "/share", "Write a share from 0 to 1, not " + share));
     }

@@ -47,7 +47,9 @@ final class RecurrenceRuleValidator {
             throw unsupported("EXRULE, which RFC 5545 no longer supports: write EXDATE");
         }
         for (String part : line.substring(line.indexOf(':') + 1).split(";", -1)) {
-            if (UNSUPPORTED_FREQUENCIES.contains(part.strip()) || part.startsWith("BYSECOND") || part.startsWith("BYMINUTE")) {
+            if (UNSUPPORTED_FREQUENCIES.contains(part.strip())
+                    || part.startsWith("BYSECOND")
+                    || part.startsWith("BYMINUTE")) {
                 throw unsupported("a rule with " + part.strip() + ": events recur by day, week, month or year");
             }
         }

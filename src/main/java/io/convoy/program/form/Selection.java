@@ -1,13 +1,13 @@
 package io.convoy.program.form;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.Problem;
 import io.convoy.base.NearestWord;
+import io.convoy.base.Problem;
 import io.convoy.program.model.Limit;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Selector;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.Selector;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,8 @@ public record Selection(String pointer, String select, long clusters) {
             Limit rule = rules.get(i);
             String pointer = "/limits/rules/" + i + "/only";
             rule.only()
-                    .ifPresent(value -> selections.add(new Selection(pointer, value, countClustersWithValue(rule.by(), value, fleet))));
+                    .ifPresent(value -> selections.add(
+                            new Selection(pointer, value, countClustersWithValue(rule.by(), value, fleet))));
         }
         return selections;
     }
@@ -73,9 +74,11 @@ public record Selection(String pointer, String select, long clusters) {
      * Lists the selections that match no cluster, except those that the previous program already had. A selection that
      * has only moved within its section is not new.
      */
-    public static List<Problem> listNewlyEmpty(Program program, Program previousProgram, List<SchedulingSubject> fleet) {
-        Set<String> accepted =
-                findEmptySelections(previousProgram, fleet).stream().map(Selection::withoutIndex).collect(Collectors.toSet());
+    public static List<Problem> listNewlyEmpty(
+            Program program, Program previousProgram, List<SchedulingSubject> fleet) {
+        Set<String> accepted = findEmptySelections(previousProgram, fleet).stream()
+                .map(Selection::withoutIndex)
+                .collect(Collectors.toSet());
         return findEmptySelections(program, fleet).stream()
                 .filter(problem -> !accepted.contains(withoutIndex(problem)))
                 .toList();

@@ -1,8 +1,8 @@
 package io.convoy.program.model;
 
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Selector;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.Selector;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,8 @@ public record Dependency(Selector clusters, Selector after, Optional<Dimension> 
         return !dependent.name().equals(prerequisite.name())
                 && clusters.matches(dependent)
                 && after.matches(prerequisite)
-                && sharing.map(dimension -> haveCommonValue(dimension, dependent, prerequisite)).orElse(true);
+                && sharing.map(dimension -> haveCommonValue(dimension, dependent, prerequisite))
+                        .orElse(true);
     }
 
     private static boolean haveCommonValue(Dimension dimension, SchedulingSubject first, SchedulingSubject second) {

@@ -14,7 +14,8 @@ public record FailureLimit(Optional<Integer> count, Optional<Double> share) {
     /** Returns how many failures are tolerated among the given number of clusters. */
     public long maxTolerated(int clusterCount) {
         long byCount = count.map(Integer::longValue).orElse(Long.MAX_VALUE);
-        long byShare = share.map(fraction -> (long) Math.floor(fraction * clusterCount)).orElse(Long.MAX_VALUE);
+        long byShare = share.map(fraction -> (long) Math.floor(fraction * clusterCount))
+                .orElse(Long.MAX_VALUE);
         return Math.min(byCount, byShare);
     }
 }

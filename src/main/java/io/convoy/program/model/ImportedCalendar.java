@@ -71,7 +71,8 @@ public record ImportedCalendar(
         return fromSpans(name, "window", window.select(), window.openingsBetween(Instant.EPOCH, Instant.MAX));
     }
 
-    private static ImportedCalendar fromSpans(String name, String importKind, Optional<Selector> select, List<Span> spans) {
+    private static ImportedCalendar fromSpans(
+            String name, String importKind, Optional<Selector> select, List<Span> spans) {
         Instant from =
                 spans.stream().map(Span::from).min(Comparator.naturalOrder()).orElseThrow();
         Instant until =

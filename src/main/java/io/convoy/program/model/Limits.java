@@ -51,7 +51,8 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
 
     private Optional<LimitBound> findFleetBound() {
         boolean hasNoOtherLimits = onCall.isEmpty() && rules.isEmpty();
-        return clusters.or(() -> hasNoOtherLimits ? Optional.of(1) : Optional.empty()).map(Limits::fleetBoundOf);
+        return clusters.or(() -> hasNoOtherLimits ? Optional.of(1) : Optional.empty())
+                .map(Limits::fleetBoundOf);
     }
 
     private static LimitBound fleetBoundOf(long max) {

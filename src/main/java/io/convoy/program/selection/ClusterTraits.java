@@ -44,7 +44,8 @@ public record ClusterTraits(Map<Dimension, Set<String>> values) {
                 putIfAny(values, Dimension.ofLabel(name), Stream.of(value));
             }
         });
-        putIfAny(values, Dimension.CUSTOMER, Optional.ofNullable(cluster.labels().get(CUSTOMER_LABEL)).stream());
+        putIfAny(
+                values, Dimension.CUSTOMER, Optional.ofNullable(cluster.labels().get(CUSTOMER_LABEL)).stream());
         return new ClusterTraits(values);
     }
 
@@ -88,7 +89,8 @@ public record ClusterTraits(Map<Dimension, Set<String>> values) {
                         .map(sourceRegion -> sourceRegion + " to " + regionOf(targetDatacenter.datacenter())));
     }
 
-    private static Stream<Datacenter> replacedDatacenters(Cluster cluster, MigrationTarget.TargetDatacenter targetDatacenter) {
+    private static Stream<Datacenter> replacedDatacenters(
+            Cluster cluster, MigrationTarget.TargetDatacenter targetDatacenter) {
         return targetDatacenter.replaces().isPresent()
                 ? cluster.findDatacenter(targetDatacenter.replaces().get()).stream()
                 : cluster.datacenters().stream();

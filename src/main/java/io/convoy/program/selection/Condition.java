@@ -104,7 +104,8 @@ public record Condition(String field, Comparison comparison, List<String> values
     boolean matches(SchedulingSubject subject) {
         if (NUMERIC_FIELDS.contains(field)) {
             long actual = field.equals("nodes") ? subject.nodes() : subject.dataBytes();
-            return values.stream().anyMatch(value -> comparison.isSatisfiedBy(Long.compare(actual, parseAmount(value))));
+            return values.stream()
+                    .anyMatch(value -> comparison.isSatisfiedBy(Long.compare(actual, parseAmount(value))));
         }
         boolean anyMatches = valuesOf(subject).stream()
                 .anyMatch(actualValue -> values.stream().anyMatch(value -> Wildcards.matches(actualValue, value)));

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 public record Dimension(@JsonValue String word) {
 
-    private static final String BUILT_IN_NAMES = "fleet|kind|provider|region|zone|customer|environment|tier|team|zookeeper|link";
+    private static final String BUILT_IN_NAMES =
+            "fleet|kind|provider|region|zone|customer|environment|tier|team|zookeeper|link";
     private static final Pattern SYNTAX = Pattern.compile(BUILT_IN_NAMES + "|label:.+", Pattern.DOTALL);
 
     public static final Dimension FLEET = new Dimension("fleet");
@@ -55,7 +56,9 @@ public record Dimension(@JsonValue String word) {
 
     private static String lowerCaseExceptRack(String zone) {
         int rackSeparator = zone.indexOf('/', zone.indexOf('/') + 1);
-        return rackSeparator < 0 ? zone : zone.substring(0, rackSeparator).toLowerCase(Locale.ROOT) + zone.substring(rackSeparator);
+        return rackSeparator < 0
+                ? zone
+                : zone.substring(0, rackSeparator).toLowerCase(Locale.ROOT) + zone.substring(rackSeparator);
     }
 
     private static String unquoteLabel(String text) {

@@ -23,7 +23,8 @@ public record SchedulingSubject(ClusterName name, ClusterTraits traits, int node
                 .sum();
         int nodes = newNodeCount == 0 ? cluster.nodeCount() : newNodeCount;
         long bytes = cluster.dataSize().map(io.convoy.base.ByteSize::bytes).orElse(0L);
-        return new SchedulingSubject(cluster.name(), ClusterTraits.of(cluster), nodes, bytes, durationModel.estimateTotal(nodes, bytes));
+        return new SchedulingSubject(
+                cluster.name(), ClusterTraits.of(cluster), nodes, bytes, durationModel.estimateTotal(nodes, bytes));
     }
 
     /** Returns whether the inventory has a readable entry for the cluster. */
@@ -33,6 +34,7 @@ public record SchedulingSubject(ClusterName name, ClusterTraits traits, int node
 
     /** Creates a placeholder for a cluster that the program names but the inventory lacks. */
     public static SchedulingSubject notInInventory(ClusterName name) {
-        return new SchedulingSubject(name, new ClusterTraits(Map.of(Dimension.FLEET, java.util.Set.of("fleet"))), 0, 0, Duration.ZERO);
+        return new SchedulingSubject(
+                name, new ClusterTraits(Map.of(Dimension.FLEET, java.util.Set.of("fleet"))), 0, 0, Duration.ZERO);
     }
 }

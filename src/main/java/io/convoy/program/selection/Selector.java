@@ -21,7 +21,10 @@ public record Selector(@JsonValue String text, List<Condition> conditions) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Selector parse(String text) {
         return new Selector(
-                text, SelectorTokenizer.splitConditions(text).stream().map(Condition::parse).toList());
+                text,
+                SelectorTokenizer.splitConditions(text).stream()
+                        .map(Condition::parse)
+                        .toList());
     }
 
     public boolean matches(SchedulingSubject subject) {

@@ -1,7 +1,7 @@
 package io.convoy.program.times;
 
-import io.convoy.program.selection.Selector;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.Selector;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -110,13 +110,15 @@ final class CronOpenings {
         boolean opensInGap = transition.isGap()
                 && !listExecutions(
                                 timeOfDaySchedule,
-                                transition.getDateTimeBefore()
+                                transition
+                                        .getDateTimeBefore()
                                         .atZone(ZoneOffset.UTC)
                                         .minusNanos(1),
                                 transition.getDateTimeAfter().atZone(ZoneOffset.UTC))
                         .isEmpty();
         if (opensInGap) {
-            openings.add(new Span(transition.getInstant(), transition.getInstant().plus(length)));
+            openings.add(
+                    new Span(transition.getInstant(), transition.getInstant().plus(length)));
         }
     }
 
@@ -133,8 +135,13 @@ final class CronOpenings {
         for (ZonedDateTime opening : openings) {
             LocalTime time = opening.toLocalTime();
             int lastIndex = dailyOpenings.size() - 1;
-            if (lastIndex >= 0 && Duration.between(dailyOpenings.get(lastIndex).lastStart(), time).compareTo(length) <= 0) {
-                dailyOpenings.set(lastIndex, new MergedOpening(dailyOpenings.get(lastIndex).firstStart(), time));
+            if (lastIndex >= 0
+                    && Duration.between(dailyOpenings.get(lastIndex).lastStart(), time)
+                                    .compareTo(length)
+                            <= 0) {
+                dailyOpenings.set(
+                        lastIndex,
+                        new MergedOpening(dailyOpenings.get(lastIndex).firstStart(), time));
             } else {
                 dailyOpenings.add(new MergedOpening(time, time));
             }

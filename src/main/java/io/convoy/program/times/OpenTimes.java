@@ -40,7 +40,8 @@ public final class OpenTimes {
                 .sorted(Comparator.comparing(Span::from))
                 .toList();
         cache = this.windows.isEmpty()
-                ? new CachedSpans(Instant.MIN, Instant.MAX, subtractFreezes(List.of(new Span(Instant.MIN, Instant.MAX))))
+                ? new CachedSpans(
+                        Instant.MIN, Instant.MAX, subtractFreezes(List.of(new Span(Instant.MIN, Instant.MAX))))
                 : new CachedSpans(Instant.MAX, Instant.MIN, List.of());
     }
 
@@ -49,7 +50,9 @@ public final class OpenTimes {
      * cluster is closed now.
      */
     public Optional<Instant> closesAt(Instant now) {
-        return findCurrentOrNextSpan(now, Duration.ofDays(1)).filter(span -> span.contains(now)).map(Span::to);
+        return findCurrentOrNextSpan(now, Duration.ofDays(1))
+                .filter(span -> span.contains(now))
+                .map(Span::to);
     }
 
     /**
@@ -109,7 +112,8 @@ public final class OpenTimes {
         }
         Instant since = earlierOf(cached.since(), now);
         Instant until = laterOf(cached.until(), now.plus(Duration.ofDays(2 * HORIZON_DAYS)));
-        CachedSpans extended = new CachedSpans(since, until, subtractFreezes(mergeWindowOpenings(since.minus(LOOKBACK), until)));
+        CachedSpans extended =
+                new CachedSpans(since, until, subtractFreezes(mergeWindowOpenings(since.minus(LOOKBACK), until)));
         cache = extended;
         return extended.openSpans();
     }

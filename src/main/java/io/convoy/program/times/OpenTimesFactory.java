@@ -24,6 +24,8 @@ public final class OpenTimesFactory {
                 freezes.stream().filter(freeze -> freeze.appliesTo(subject)).toList();
         return applicableWindows.isEmpty() && applicableFreezes.isEmpty()
                 ? OpenTimes.ALWAYS
-                : cache.computeIfAbsent(List.of(applicableWindows, applicableFreezes), key -> new OpenTimes(applicableWindows, applicableFreezes));
+                : cache.computeIfAbsent(
+                        List.of(applicableWindows, applicableFreezes),
+                        key -> new OpenTimes(applicableWindows, applicableFreezes));
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.program.times;
 
-import io.convoy.program.selection.Selector;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.Selector;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,8 +56,9 @@ public record Window(
         spans = List.copyOf(spans);
         boolean hasDailyTimes = from.isPresent() && to.isPresent();
         boolean hasCron = cron.isPresent() && lasts.isPresent();
-        long formCount =
-                Stream.of(hasDailyTimes, hasCron, !spans.isEmpty()).filter(isUsed -> isUsed).count();
+        long formCount = Stream.of(hasDailyTimes, hasCron, !spans.isEmpty())
+                .filter(isUsed -> isUsed)
+                .count();
         boolean incompleteDailyTimes = !hasDailyTimes && (from.isPresent() || to.isPresent() || !days.isEmpty());
         boolean incompleteCron = !hasCron && (cron.isPresent() || lasts.isPresent());
         if (formCount != 1 || incompleteDailyTimes || incompleteCron) {

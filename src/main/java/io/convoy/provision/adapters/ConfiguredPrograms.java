@@ -53,12 +53,14 @@ final class ConfiguredPrograms {
         return readList(key + "command")
                 .map(command -> new ProvisionerProgram(
                         command,
-                        ProgramEnvironment.fromEntries(readList(key + "environment").orElse(List.of()), serverEnvironment),
+                        ProgramEnvironment.fromEntries(
+                                readList(key + "environment").orElse(List.of()), serverEnvironment),
                         readDuration(key + "timeout").orElse(defaultTimeout)))
                 .or(() -> readList(PREFIX + "command")
                         .filter(any -> name.equals(DEFAULT_PROGRAM_NAME))
                         .map(command -> new ProvisionerProgram(command, inheritedEnvironment(), defaultTimeout)))
-                .orElseThrow(() -> missingProgram(name, name.equals(DEFAULT_PROGRAM_NAME) ? PREFIX + "command" : key + "command"));
+                .orElseThrow(() ->
+                        missingProgram(name, name.equals(DEFAULT_PROGRAM_NAME) ? PREFIX + "command" : key + "command"));
     }
 
     private ProgramEnvironment inheritedEnvironment() {

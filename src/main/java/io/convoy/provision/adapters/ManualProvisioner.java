@@ -81,7 +81,8 @@ final class ManualProvisioner implements Provisioner {
                 ? "It still answers on " + ports + "."
                 : "It does not answer on " + ports + ", which does not show that it is deleted.";
         return new ActionRequired(
-                "Stop " + order.software() + " on " + describeNode(order) + " and delete its data. " + observation, true);
+                "Stop " + order.software() + " on " + describeNode(order) + " and delete its data. " + observation,
+                true);
     }
 
     private ProvisionState awaitStart(NodeOrder order, String instruction) {

@@ -58,7 +58,8 @@ final class ProgramEnvironment {
      * @param isReadByConvoy whether an inventory or the server's configuration may use a variable of this name as a
      *     secret
      */
-    static ProgramEnvironment inheritWithoutSecrets(Map<String, String> serverEnvironment, Predicate<String> isReadByConvoy) {
+    static ProgramEnvironment inheritWithoutSecrets(
+            Map<String, String> serverEnvironment, Predicate<String> isReadByConvoy) {
         Map<String, String> variables = new HashMap<>(serverEnvironment);
         variables
                 .keySet()

@@ -34,7 +34,11 @@ public final class ProtocolCheck {
 
     /** Prepares a check of the program that has this name in the configuration. */
     public ProtocolCheck(
-            Config config, Map<String, String> environment, String name, OrderDocument order, Consumer<String> reporter) {
+            Config config,
+            Map<String, String> environment,
+            String name,
+            OrderDocument order,
+            Consumer<String> reporter) {
         this.program = new ConfiguredPrograms(config, environment).requireProgram(name);
         this.order = order;
         this.reporter = reporter;
@@ -76,7 +80,8 @@ public final class ProtocolCheck {
      * nothing.
      */
     public boolean checkReadOnlyCall() {
-        return expectState("look answers absent for a node that does not exist", program.call("look", order), Absent.class)
+        return expectState(
+                        "look answers absent for a node that does not exist", program.call("look", order), Absent.class)
                 && expectState("look has created nothing", program.call("look", order), Absent.class);
     }
 
@@ -108,8 +113,14 @@ public final class ProtocolCheck {
                 state = program.call(transition.verb(), document);
             }
             String stateName = nameOf(transition.state());
-            if (!(expectState(transition.verb() + " reaches " + stateName + " within " + DurationText.format(timeout), state, transition.state())
-                    && expectState(transition.verb() + " can be repeated", program.call(transition.verb(), document), transition.state())
+            if (!(expectState(
+                            transition.verb() + " reaches " + stateName + " within " + DurationText.format(timeout),
+                            state,
+                            transition.state())
+                    && expectState(
+                            transition.verb() + " can be repeated",
+                            program.call(transition.verb(), document),
+                            transition.state())
                     && expectState("look answers " + stateName, program.call("look", document), transition.state()))) {
                 reporter.accept("Node " + order.node() + " may still exist: delete it by hand");
                 return false;
@@ -120,7 +131,8 @@ public final class ProtocolCheck {
 
     private boolean expectState(String rule, ProvisionState state, Class<? extends ProvisionState> expectedState) {
         Optional<String> violation = findViolation(state, expectedState);
-        reporter.accept(violation.map(reason -> "FAILED  " + rule + ": " + reason).orElse("ok      " + rule));
+        reporter.accept(
+                violation.map(reason -> "FAILED  " + rule + ": " + reason).orElse("ok      " + rule));
         if (!state.diagnostics().isEmpty()) {
             reporter.accept("Standard error: " + state.diagnostics());
         }

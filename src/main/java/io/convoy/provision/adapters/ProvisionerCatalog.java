@@ -1,7 +1,7 @@
 package io.convoy.provision.adapters;
 
-import io.convoy.inventory.model.Cluster;
 import io.convoy.base.Plurals;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -84,6 +84,8 @@ class ProvisionerCatalog implements PlanCheck {
         }
         // A built-in provisioner starts processes on the server's machine, so an inventory alone cannot choose it.
         Instance<Provisioner> candidate = builtIn.select(Identifier.Literal.of(name));
-        return name.equals(settings.adapter()) && candidate.isResolvable() ? candidate.get() : programs.requireProgram(name);
+        return name.equals(settings.adapter()) && candidate.isResolvable()
+                ? candidate.get()
+                : programs.requireProgram(name);
     }
 }

@@ -109,7 +109,8 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
                 : toFailure(describeCall(verb, order) + " ended with exit code " + process.exitValue(), diagnostics);
     }
 
-    private ProvisionState parseResponse(String output, String callDescription, OrderDocument order, String diagnostics) {
+    private ProvisionState parseResponse(
+            String output, String callDescription, OrderDocument order, String diagnostics) {
         JsonNode response;
         try {
             response = JSON.readTree(output);
@@ -123,12 +124,14 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
             case "underway" -> new ProvisionState.Underway(detail, diagnostics);
             case "present" -> new ProvisionState.Present(address, diagnostics);
             case "stopped" -> new ProvisionState.Stopped(address, diagnostics);
-            case "failed" -> toFailure(detail.isEmpty() ? callDescription + " failed without a detail" : detail, diagnostics);
+            case "failed" ->
+                toFailure(detail.isEmpty() ? callDescription + " failed without a detail" : detail, diagnostics);
             default ->
                 toFailure(
                         callDescription
                                 + " must print one JSON object whose state is absent, underway, present, stopped or failed"
-                                + "\nStandard output: " + (output.isBlank() ? "empty" : sanitizeForDisplay(output, order)),
+                                + "\nStandard output: "
+                                + (output.isBlank() ? "empty" : sanitizeForDisplay(output, order)),
                         diagnostics);
         };
     }

@@ -31,7 +31,8 @@ final class CassandraFiles {
     static Map<String, String> render(NodeOrder order) {
         Map<String, String> placement = Map.of(
                 "dc", order.placement().datacenter(), "rack", order.placement().rack());
-        return Map.of("cassandra.yaml", renderYaml(order), "cassandra-rackdc.properties", PropertiesText.format(placement));
+        return Map.of(
+                "cassandra.yaml", renderYaml(order), "cassandra-rackdc.properties", PropertiesText.format(placement));
     }
 
     private static String renderYaml(NodeOrder order) {

@@ -2,8 +2,8 @@ package io.convoy.simulation.forecast;
 
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.SchedulingSubject;
 import io.convoy.simulation.run.RandomnessModel;
@@ -73,7 +73,8 @@ public final class ClusterOrderOptimizer {
     private void tryMovingLateCluster(SplittableRandom random) {
         List<ProgramMember> order = new ArrayList<>(best.roster().members());
         List<ProgramMember> lateClusters = order.stream()
-                .sorted(Comparator.comparing((ProgramMember member) -> best.ends().get(member.place()))
+                .sorted(Comparator.comparing(
+                                (ProgramMember member) -> best.ends().get(member.place()))
                         .reversed())
                 .limit(LATE_CLUSTER_COUNT)
                 .toList();
@@ -101,6 +102,7 @@ public final class ClusterOrderOptimizer {
     }
 
     private SimulationResult simulate(Program candidate) {
-        return Simulator.simulate(Scenario.fromStart(ProgramRoster.of(candidate, fleet), start, RandomnessModel.DETERMINISTIC), 1);
+        return Simulator.simulate(
+                Scenario.fromStart(ProgramRoster.of(candidate, fleet), start, RandomnessModel.DETERMINISTIC), 1);
     }
 }

@@ -7,8 +7,8 @@ import io.convoy.program.decide.HoldScope;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.SimulatedRun;
+import io.convoy.simulation.run.SimulationListener;
 import java.time.Instant;
 import java.util.List;
 

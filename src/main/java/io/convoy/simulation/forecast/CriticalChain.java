@@ -66,14 +66,16 @@ final class CriticalChain {
             DelayRecorder.Delay delay = delays.get(index);
             Optional<ProgramMember> blockingCluster = findBlockingCluster(member, delay.withholdReason(), delayEnd);
             if (blockingCluster.isPresent()) {
-                return blockingCluster.map(other -> new DelayCause(other, describeCause(delay.withholdReason(), other)));
+                return blockingCluster.map(
+                        other -> new DelayCause(other, describeCause(delay.withholdReason(), other)));
             }
             delayEnd = delay.since();
         }
         return Optional.empty();
     }
 
-    private Optional<ProgramMember> findBlockingCluster(ProgramMember waitingCluster, WithholdReason withholdReason, Instant at) {
+    private Optional<ProgramMember> findBlockingCluster(
+            ProgramMember waitingCluster, WithholdReason withholdReason, Instant at) {
         if (withholdReason instanceof WithholdReason.Closed) {
             // A window opens by the clock, even if another cluster happens to end at the same instant.
             return Optional.empty();
@@ -83,8 +85,7 @@ final class CriticalChain {
                 : result.roster().members().stream();
         return candidates
                 .filter(member -> !member.equals(waitingCluster) && !visited.contains(member))
-                .filter(member -> result
-                        .endOf(member)
+                .filter(member -> result.endOf(member)
                         .filter(end -> releasesAt(member, end, at))
                         .isPresent())
                 .findFirst();
@@ -93,7 +94,9 @@ final class CriticalChain {
     private static boolean releasesAt(ProgramMember member, Instant end, Instant at) {
         Duration clusterSoak = member.wave().clusterSoakDuration();
         Duration waveSoak = member.wave().soak().orElse(Duration.ZERO);
-        return end.equals(at) || end.plus(clusterSoak).equals(at) || end.plus(waveSoak).equals(at);
+        return end.equals(at)
+                || end.plus(clusterSoak).equals(at)
+                || end.plus(waveSoak).equals(at);
     }
 
     private static String describeCause(WithholdReason withholdReason, ProgramMember other) {
@@ -109,7 +112,9 @@ final class CriticalChain {
         if (withholdReason instanceof WithholdReason.Pilots pilots) {
             return "the pilots of wave " + pilots.wave().name() + ", the last of which was " + other;
         }
-        return withholdReason instanceof WithholdReason.After ? "its predecessor " + other : other + " (" + withholdReason.kind() + ")";
+        return withholdReason instanceof WithholdReason.After
+                ? "its predecessor " + other
+                : other + " (" + withholdReason.kind() + ")";
     }
 
     private String describeLastDelay(ProgramMember member) {

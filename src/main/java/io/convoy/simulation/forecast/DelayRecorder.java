@@ -5,8 +5,8 @@ import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.simulation.forecast.DetailedSimulation.RunSegment;
-import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.SimulatedRun;
+import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.SimulationResult;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +43,10 @@ final class DelayRecorder implements SimulationListener {
                     member.cluster().value(),
                     memberDelays.isEmpty()
                             ? "It was stopped in the middle of its run"
-                            : memberDelays.get(memberDelays.size() - 1).withholdReason().description());
+                            : memberDelays
+                                    .get(memberDelays.size() - 1)
+                                    .withholdReason()
+                                    .description());
         }
         return reasonsByCluster;
     }
@@ -59,7 +62,8 @@ final class DelayRecorder implements SimulationListener {
 
     private void recordDelay(ProgramMember member, Delay delay) {
         List<Delay> memberDelays = delays.computeIfAbsent(member, key -> new ArrayList<>());
-        boolean isRepeat = !memberDelays.isEmpty() && isSameReason(memberDelays.get(memberDelays.size() - 1).withholdReason(), delay.withholdReason());
+        boolean isRepeat = !memberDelays.isEmpty()
+                && isSameReason(memberDelays.get(memberDelays.size() - 1).withholdReason(), delay.withholdReason());
         if (!isRepeat) {
             memberDelays.add(delay);
         }
@@ -76,7 +80,10 @@ final class DelayRecorder implements SimulationListener {
     public void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {
         closeSegment(run.member, at);
         if (action.equals("step.begun")) {
-            openSegment(run.member, at, run.isRollingBack() ? "back" : run.currentStep().name());
+            openSegment(
+                    run.member,
+                    at,
+                    run.isRollingBack() ? "back" : run.currentStep().name());
         } else if (action.equals("step.gave-up")) {
             openSegment(run.member, at, "attention");
         } else if (!action.endsWith(".last")) {
@@ -91,8 +98,7 @@ final class DelayRecorder implements SimulationListener {
     private void closeSegment(ProgramMember member, Instant at) {
         @Nullable RunSegment segment = openSegments.remove(member);
         if (segment != null && segment.from().isBefore(at)) {
-            segments
-                    .computeIfAbsent(member, key -> new ArrayList<>())
+            segments.computeIfAbsent(member, key -> new ArrayList<>())
                     .add(new RunSegment(segment.from(), at, segment.activity()));
         }
     }

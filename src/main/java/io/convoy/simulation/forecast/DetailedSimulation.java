@@ -34,11 +34,18 @@ public record DetailedSimulation(
     public record RunSegment(Instant from, Instant to, String activity) {}
 
     public static DetailedSimulation of(Scenario scenario, long seed) {
-        SimulatedAuditLog auditLog = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
+        SimulatedAuditLog auditLog =
+                new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
         DelayRecorder delayRecorder = new DelayRecorder();
-        SimulationResult result = Simulator.simulate(scenario, seed, new CompositeSimulationListener(List.of(auditLog, delayRecorder)));
-        Map<ClusterName, List<RunSegment>> segments =
-                result.roster().members().stream().collect(Collectors.toMap(ProgramMember::cluster, delayRecorder::segmentsOf));
-        return new DetailedSimulation(result, auditLog.actions(), CriticalChain.of(result, delayRecorder), delayRecorder.describeUnfinished(result), segments);
+        SimulationResult result =
+                Simulator.simulate(scenario, seed, new CompositeSimulationListener(List.of(auditLog, delayRecorder)));
+        Map<ClusterName, List<RunSegment>> segments = result.roster().members().stream()
+                .collect(Collectors.toMap(ProgramMember::cluster, delayRecorder::segmentsOf));
+        return new DetailedSimulation(
+                result,
+                auditLog.actions(),
+                CriticalChain.of(result, delayRecorder),
+                delayRecorder.describeUnfinished(result),
+                segments);
     }
 }

@@ -27,8 +27,12 @@ public record ExpectedSchedule(
     public static ExpectedSchedule of(Scenario scenario, long seed) {
         DelayRecorder delayRecorder = new DelayRecorder();
         MilestoneRecorder milestones = new MilestoneRecorder();
-        RandomnessModel deterministic = RandomnessModel.DETERMINISTIC.withCalibration(scenario.randomness().calibration());
-        SimulationResult result = Simulator.simulate(scenario.withRandomness(deterministic), seed, new CompositeSimulationListener(List.of(delayRecorder, milestones)));
+        RandomnessModel deterministic = RandomnessModel.DETERMINISTIC.withCalibration(
+                scenario.randomness().calibration());
+        SimulationResult result = Simulator.simulate(
+                scenario.withRandomness(deterministic),
+                seed,
+                new CompositeSimulationListener(List.of(delayRecorder, milestones)));
         return new ExpectedSchedule(
                 result,
                 CriticalChain.of(result, delayRecorder),

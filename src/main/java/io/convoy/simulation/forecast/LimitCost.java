@@ -42,14 +42,17 @@ public record LimitCost(String what, Duration sooner) {
         variants.add(new RelaxedProgram("limits.clusters", program.withLimits(unlimited)));
         Limits withoutOnCall =
                 new Limits(limits.clusters().or(() -> Optional.of(NO_LIMIT)), Optional.empty(), limits.rules());
-        limits.onCall().ifPresent(onCall -> variants.add(new RelaxedProgram("limits.onCall", program.withLimits(withoutOnCall))));
+        limits.onCall()
+                .ifPresent(
+                        onCall -> variants.add(new RelaxedProgram("limits.onCall", program.withLimits(withoutOnCall))));
         for (int index = 0; index < limits.rules().size(); index++) {
             List<Limit> rules = new ArrayList<>(limits.rules());
             Limit rule = rules.remove(index);
             Optional<Integer> clusters = limits.clusters().or(() -> Optional.of(NO_LIMIT));
             String ruleName = "limits.rules." + index + " (by " + rule.by()
                     + rule.only().map(only -> " " + only).orElse("") + ")";
-            variants.add(new RelaxedProgram(ruleName, program.withLimits(new Limits(clusters, limits.onCall(), rules))));
+            variants.add(
+                    new RelaxedProgram(ruleName, program.withLimits(new Limits(clusters, limits.onCall(), rules))));
         }
         if (!program.windows().isEmpty()) {
             variants.add(new RelaxedProgram("windows", program.withWindowsAndFreezes(List.of(), program.freezes())));

@@ -2,9 +2,9 @@ package io.convoy.simulation.forecast;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.SimulatedRun;
 import io.convoy.simulation.run.SimulatedStep;
+import io.convoy.simulation.run.SimulationListener;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -37,8 +37,17 @@ public record MonteCarloForecast(
      * Forecasts a program that is in progress. It assumes that operators approve and start whatever waits for them, and
      * release open-ended holds within a day.
      */
-    public static MonteCarloForecast of(ProgramRoster roster, ProgramSituation situation, List<StepSchedule> schedules, int simulationCount, long seed) {
-        return of(Scenario.fromSituation(roster, situation, schedules, RandomnessModel.DEFAULT), simulationCount, seed, () -> {});
+    public static MonteCarloForecast of(
+            ProgramRoster roster,
+            ProgramSituation situation,
+            List<StepSchedule> schedules,
+            int simulationCount,
+            long seed) {
+        return of(
+                Scenario.fromSituation(roster, situation, schedules, RandomnessModel.DEFAULT),
+                simulationCount,
+                seed,
+                () -> {});
     }
 
     /**
@@ -66,9 +75,16 @@ public record MonteCarloForecast(
             starts.put(member.cluster(), percentilesOf(results, result -> result.startOf(member)));
             ends.put(member.cluster(), percentilesOf(results, result -> result.endOf(member)));
         }
-        int unfinishedCount = (int)
-                results.stream().filter(result -> !result.unfinished().isEmpty()).count();
-        return new MonteCarloForecast(percentilesOf(results, SimulationResult::completionTime), waves, starts, ends, results.size(), unfinishedCount);
+        int unfinishedCount = (int) results.stream()
+                .filter(result -> !result.unfinished().isEmpty())
+                .count();
+        return new MonteCarloForecast(
+                percentilesOf(results, SimulationResult::completionTime),
+                waves,
+                starts,
+                ends,
+                results.size(),
+                unfinishedCount);
     }
 
     private static TimePercentiles percentilesOf(

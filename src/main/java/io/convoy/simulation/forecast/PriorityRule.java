@@ -32,17 +32,24 @@ record PriorityRule(double shareExponent, double demandExponent, double windowFa
     /** Returns the priority of each cluster, in roster order. The highest priority goes first. */
     double[] computePriorities(ProgramRoster roster) {
         Map<String, Double> limitDemand = demandByLimit(roster);
-        double maxDemand = limitDemand.values().stream().mapToDouble(seconds -> seconds).max().orElse(1);
+        double maxDemand = limitDemand.values().stream()
+                .mapToDouble(seconds -> seconds)
+                .max()
+                .orElse(1);
         return roster.members().stream()
                 .mapToDouble(member -> expectedSeconds(member)
                         * (member.open().isAlways() ? 1 : windowFactor)
-                        * Math.pow(weightedLimitShare(roster.limitFractionsOf(member), limitDemand, maxDemand), shareExponent))
+                        * Math.pow(
+                                weightedLimitShare(roster.limitFractionsOf(member), limitDemand, maxDemand),
+                                shareExponent))
                 .toArray();
     }
 
-    private double weightedLimitShare(Map<String, Double> limitShares, Map<String, Double> limitDemand, double maxDemand) {
+    private double weightedLimitShare(
+            Map<String, Double> limitShares, Map<String, Double> limitDemand, double maxDemand) {
         return limitShares.entrySet().stream()
-                .mapToDouble(share -> share.getValue() * Math.pow(limitDemand.getOrDefault(share.getKey(), 0.0) / maxDemand, demandExponent))
+                .mapToDouble(share -> share.getValue()
+                        * Math.pow(limitDemand.getOrDefault(share.getKey(), 0.0) / maxDemand, demandExponent))
                 .sum();
     }
 
@@ -50,7 +57,8 @@ record PriorityRule(double shareExponent, double demandExponent, double windowFa
     private static Map<String, Double> demandByLimit(ProgramRoster roster) {
         Map<String, Double> limitDemand = new HashMap<>();
         for (ProgramMember member : roster.members()) {
-            roster.limitFractionsOf(member).forEach((limit, share) -> limitDemand.merge(limit, share * expectedSeconds(member), Double::sum));
+            roster.limitFractionsOf(member)
+                    .forEach((limit, share) -> limitDemand.merge(limit, share * expectedSeconds(member), Double::sum));
         }
         return limitDemand;
     }

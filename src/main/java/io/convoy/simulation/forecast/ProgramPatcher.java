@@ -35,7 +35,8 @@ public final class ProgramPatcher {
             return ProgramSerializer.parse(tree.toString());
         } catch (JsonProcessingException e) {
             throw Refusal.invalid(
-                    "'" + change + "' has no readable value: " + JsonErrorTranslator.rewordComplexKeyError(e.getOriginalMessage()),
+                    "'" + change + "' has no readable value: "
+                            + JsonErrorTranslator.rewordComplexKeyError(e.getOriginalMessage()),
                     List.of());
         }
     }

@@ -77,8 +77,11 @@ public final class ProgramProposer {
         for (String kind : List.of("kafka", "cassandra")) {
             List<ClusterGroup> ofKind = groups.stream()
                     .filter(group -> group.clusters().size() == 1)
-                    .filter(group ->
-                            group.clusters().get(0).traits().valuesIn(Dimension.KIND).contains(kind))
+                    .filter(group -> group.clusters()
+                            .get(0)
+                            .traits()
+                            .valuesIn(Dimension.KIND)
+                            .contains(kind))
                     .limit(PILOT_COUNT / 2)
                     .toList();
             groups.removeAll(ofKind);

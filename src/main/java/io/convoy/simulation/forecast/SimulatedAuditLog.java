@@ -11,11 +11,11 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.form.ProgramAuditDetails;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.simulation.run.SimulationListener;
-import io.convoy.simulation.run.SimulatedRunDriver;
 import io.convoy.simulation.run.DurationCalibration;
 import io.convoy.simulation.run.SimulatedRun;
+import io.convoy.simulation.run.SimulatedRunDriver;
 import io.convoy.simulation.run.SimulatedStep;
+import io.convoy.simulation.run.SimulationListener;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +53,12 @@ final class SimulatedAuditLog implements SimulationListener {
 
     @Override
     public void onProgramLoaded(Instant at) {
-        addAction(at, SimulatedRunDriver.SIMULATED_OPERATOR, "program.changed", "program", ProgramAuditDetails.describeProgram(roster.program()));
+        addAction(
+                at,
+                SimulatedRunDriver.SIMULATED_OPERATOR,
+                "program.changed",
+                "program",
+                ProgramAuditDetails.describeProgram(roster.program()));
     }
 
     @Override
@@ -69,7 +74,8 @@ final class SimulatedAuditLog implements SimulationListener {
                 hold.reason(),
                 "until",
                 hold.until().map(Instant::toString).orElse(""));
-        addAction(hold.setAt(), new Actor(hold.setBy()), "hold.set", hold.scope().value(), details);
+        addAction(
+                hold.setAt(), new Actor(hold.setBy()), "hold.set", hold.scope().value(), details);
     }
 
     @Override
@@ -83,7 +89,12 @@ final class SimulatedAuditLog implements SimulationListener {
             Map<String, Object> details = Map.of("comment", "simulated", "revision", 1, "digest", planDigest(member));
             addAction(at, SimulatedRunDriver.SIMULATED_OPERATOR, action, "cluster:" + member.cluster(), details);
         } else {
-            addAction(at, SimulatedRunDriver.SIMULATED_OPERATOR, action, member.cluster().value(), Map.of());
+            addAction(
+                    at,
+                    SimulatedRunDriver.SIMULATED_OPERATOR,
+                    action,
+                    member.cluster().value(),
+                    Map.of());
         }
     }
 

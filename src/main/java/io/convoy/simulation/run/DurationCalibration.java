@@ -44,7 +44,8 @@ public record DurationCalibration(double median, double p90, double atomicStepP9
         double variance =
                 logs.stream().mapToDouble(log -> (log - mean) * (log - mean)).sum() / Math.max(1, logs.size() - 1);
         double standardError = Math.sqrt(variance / logs.size());
-        return new DurationCalibration(Math.exp(mean), Math.exp(mean + RandomnessModel.Z_SCORE_P90 * standardError), p90Ratio(atomicRatios));
+        return new DurationCalibration(
+                Math.exp(mean), Math.exp(mean + RandomnessModel.Z_SCORE_P90 * standardError), p90Ratio(atomicRatios));
     }
 
     private static double p90Ratio(List<Double> ratios) {

@@ -16,7 +16,8 @@ final class EventQueue {
     private long currentSecond;
     private Instant now;
 
-    private record ScheduledEvent(long dueSecond, long sequence, Runnable action) implements Comparable<ScheduledEvent> {
+    private record ScheduledEvent(long dueSecond, long sequence, Runnable action)
+            implements Comparable<ScheduledEvent> {
         @Override
         public int compareTo(ScheduledEvent other) {
             int byTime = Long.compare(dueSecond, other.dueSecond);

@@ -16,7 +16,8 @@ record FailureModel(double failureProbability, double rollbackProbability, Durat
     public static final FailureModel DEFAULT = new FailureModel(0.01, 0.2, Duration.ofHours(4), Duration.ofDays(3));
 
     public FailureModel {
-        if (!(failureProbability >= 0 && failureProbability < 1) || !(rollbackProbability >= 0 && rollbackProbability <= 1)) {
+        if (!(failureProbability >= 0 && failureProbability < 1)
+                || !(rollbackProbability >= 0 && rollbackProbability <= 1)) {
             throw new IllegalArgumentException("Probabilities are from 0 to 1, and not every step fails");
         }
     }

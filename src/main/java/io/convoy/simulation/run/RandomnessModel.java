@@ -11,9 +11,11 @@ public record RandomnessModel(boolean variesDurations, DurationCalibration calib
     static final double Z_SCORE_P90 = 1.2815515655446004;
 
     /** The model without randomness: every step takes its expected time and none fails. */
-    public static final RandomnessModel DETERMINISTIC = new RandomnessModel(false, DurationCalibration.AS_EXPECTED, FailureModel.NONE);
+    public static final RandomnessModel DETERMINISTIC =
+            new RandomnessModel(false, DurationCalibration.AS_EXPECTED, FailureModel.NONE);
 
-    public static final RandomnessModel DEFAULT = new RandomnessModel(true, DurationCalibration.AS_EXPECTED, FailureModel.DEFAULT);
+    public static final RandomnessModel DEFAULT =
+            new RandomnessModel(true, DurationCalibration.AS_EXPECTED, FailureModel.DEFAULT);
 
     public RandomnessModel withCalibration(DurationCalibration newCalibration) {
         return new RandomnessModel(variesDurations, newCalibration, failureModel);

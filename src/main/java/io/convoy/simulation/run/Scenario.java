@@ -7,8 +7,8 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,12 +25,17 @@ import java.util.stream.Collectors;
  * @param initialSituation the program's state at the start; a migrating cluster's position is in its schedule
  */
 public record Scenario(
-        ProgramRoster roster, List<StepSchedule> schedules, ProgramSituation initialSituation, List<Intervention> interventions, RandomnessModel randomness) {
+        ProgramRoster roster,
+        List<StepSchedule> schedules,
+        ProgramSituation initialSituation,
+        List<Intervention> interventions,
+        RandomnessModel randomness) {
 
     public Scenario {
         schedules = List.copyOf(schedules);
         interventions = List.copyOf(interventions);
-        if (schedules.size() != roster.size() || initialSituation.clusterProgress().size() != roster.size()) {
+        if (schedules.size() != roster.size()
+                || initialSituation.clusterProgress().size() != roster.size()) {
             throw new IllegalArgumentException("Each cluster needs exactly one schedule and one progress entry");
         }
     }
@@ -46,7 +51,11 @@ public record Scenario(
      *
      * @param schedules the steps of each cluster, in roster order, with the position of each migrating cluster
      */
-    public static Scenario fromSituation(ProgramRoster roster, ProgramSituation situation, List<StepSchedule> schedules, RandomnessModel randomness) {
+    public static Scenario fromSituation(
+            ProgramRoster roster,
+            ProgramSituation situation,
+            List<StepSchedule> schedules,
+            RandomnessModel randomness) {
         List<ClusterProgress> progressList = situation.clusterProgress().stream()
                 .map(progress ->
                         progress.phase() == Phase.NOT_STARTED ? ClusterProgress.notStarted(Optional.empty()) : progress)
@@ -55,8 +64,15 @@ public record Scenario(
                 .map(hold -> hold.until().isPresent() ? hold : withOneDayExpiry(hold, situation.now()))
                 .toList();
         Map<String, WaveControlState> waves = new HashMap<>();
-        roster.program().waves().forEach(wave -> waves.put(wave.name(), asStarted(situation.waveStatusOf(wave.name()))));
-        return new Scenario(roster, schedules, new ProgramSituation(progressList, waves, holds, situation.now()), List.of(), randomness);
+        roster.program()
+                .waves()
+                .forEach(wave -> waves.put(wave.name(), asStarted(situation.waveStatusOf(wave.name()))));
+        return new Scenario(
+                roster,
+                schedules,
+                new ProgramSituation(progressList, waves, holds, situation.now()),
+                List.of(),
+                randomness);
     }
 
     private static Hold withOneDayExpiry(Hold hold, Instant now) {
@@ -65,13 +81,15 @@ public record Scenario(
     }
 
     private static WaveControlState asStarted(WaveControlState wave) {
-        return wave.state() == WaveState.ABORTED ? wave : new WaveControlState(WaveState.STARTED, wave.acknowledgedFailures());
+        return wave.state() == WaveState.ABORTED
+                ? wave
+                : new WaveControlState(WaveState.STARTED, wave.acknowledgedFailures());
     }
 
     public static List<StepSchedule> defaultSchedules(ProgramRoster roster) {
         return roster.members().stream()
-                .map(member ->
-                        StepSchedule.defaultFor(member.subject(), roster.program().durationModelOrDefault()))
+                .map(member -> StepSchedule.defaultFor(
+                        member.subject(), roster.program().durationModelOrDefault()))
                 .toList();
     }
 
@@ -88,12 +106,13 @@ public record Scenario(
             Optional<ProgramMember> previous = roster.findMember(member.cluster());
             progressList.add(previous.map(initialSituation::progressOf).orElseGet(() -> readyToStart(member)));
             newSchedules.add(previous.map(previousMember -> schedules.get(previousMember.place()))
-                    .orElseGet(() ->
-                            StepSchedule.defaultFor(member.subject(), newRoster.program().durationModelOrDefault())));
+                    .orElseGet(() -> StepSchedule.defaultFor(
+                            member.subject(), newRoster.program().durationModelOrDefault())));
         }
         Map<String, WaveControlState> waves = allWavesStarted(newRoster.program());
         initialSituation.waves().forEach(waves::replace);
-        ProgramSituation situation = new ProgramSituation(progressList, waves, initialSituation.holds(), initialSituation.now());
+        ProgramSituation situation =
+                new ProgramSituation(progressList, waves, initialSituation.holds(), initialSituation.now());
         return new Scenario(newRoster, newSchedules, situation, interventions, randomness);
     }
 
@@ -107,7 +126,10 @@ public record Scenario(
 
     private static ProgramSituation initialSituation(ProgramRoster roster, Instant start) {
         return new ProgramSituation(
-                roster.members().stream().map(Scenario::readyToStart).toList(), allWavesStarted(roster.program()), List.of(), start);
+                roster.members().stream().map(Scenario::readyToStart).toList(),
+                allWavesStarted(roster.program()),
+                List.of(),
+                start);
     }
 
     private static ClusterProgress readyToStart(ProgramMember member) {
@@ -115,6 +137,7 @@ public record Scenario(
     }
 
     private static Map<String, WaveControlState> allWavesStarted(Program program) {
-        return program.waves().stream().collect(Collectors.toMap(wave -> wave.name(), wave -> WaveControlState.STARTED));
+        return program.waves().stream()
+                .collect(Collectors.toMap(wave -> wave.name(), wave -> WaveControlState.STARTED));
     }
 }

@@ -57,7 +57,9 @@ public final class SimulatedRun {
     }
 
     private RunState.Active initialState(RunState.Pending pending) {
-        return schedule.currentIndex() == 0 ? pending.started() : RunState.inProgressAt(schedule.currentIndex(), RunState.Direction.FORWARD);
+        return schedule.currentIndex() == 0
+                ? pending.started()
+                : RunState.inProgressAt(schedule.currentIndex(), RunState.Direction.FORWARD);
     }
 
     void setState(RunState next) {

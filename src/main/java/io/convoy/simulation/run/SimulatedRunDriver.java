@@ -29,7 +29,12 @@ public final class SimulatedRunDriver {
     private final SimulationListener listener;
     private final Set<SimulatedRun> withheldRuns = new LinkedHashSet<>();
 
-    SimulatedRunDriver(ProgramRoster roster, EventQueue eventQueue, SimulationState simulationState, SimulationRandom simulationRandom, SimulationListener listener) {
+    SimulatedRunDriver(
+            ProgramRoster roster,
+            EventQueue eventQueue,
+            SimulationState simulationState,
+            SimulationRandom simulationRandom,
+            SimulationListener listener) {
         this.roster = roster;
         this.eventQueue = eventQueue;
         this.simulationState = simulationState;
@@ -89,11 +94,13 @@ public final class SimulatedRunDriver {
     private Optional<WithholdReason> findWithholdReason(SimulatedRun run) {
         SimulatedStep simulatedStep = run.currentStep();
         boolean begun = run.workState() != WorkState.NONE;
-        NextStep nextStep = new NextStep(simulatedStep.interruptible(), begun, simulationRandom.p90Duration(simulatedStep), run.isRollingBack());
+        NextStep nextStep = new NextStep(
+                simulatedStep.interruptible(), begun, simulationRandom.p90Duration(simulatedStep), run.isRollingBack());
         boolean passesPointOfNoReturn = simulatedStep.passesPointOfNoReturn() && !begun && !run.isRollingBack();
         return StepAdmission.findWithholdReason(run.member, simulationState.holds(), nextStep, eventQueue.now())
                 .or(() -> passesPointOfNoReturn
-                        ? StepAdmission.checkPointOfNoReturnLimits(roster, simulationState.situationAt(eventQueue.now()), run.member)
+                        ? StepAdmission.checkPointOfNoReturnLimits(
+                                roster, simulationState.situationAt(eventQueue.now()), run.member)
                         : Optional.empty());
     }
 
@@ -101,7 +108,9 @@ public final class SimulatedRunDriver {
         withheldRuns.add(run);
         Optional<java.time.Instant> releaseTime = withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
         run.setState(run.activeState().waits(releaseTime.orElse(eventQueue.now()), withholdReason.kind()));
-        releaseTime.map(EventQueue::ceilToEpochSecond).ifPresent(releaseSecond -> eventQueue.scheduleAt(releaseSecond, () -> retryIfWithheld(run)));
+        releaseTime
+                .map(EventQueue::ceilToEpochSecond)
+                .ifPresent(releaseSecond -> eventQueue.scheduleAt(releaseSecond, () -> retryIfWithheld(run)));
     }
 
     private void retryIfWithheld(SimulatedRun run) {
@@ -125,15 +134,18 @@ public final class SimulatedRunDriver {
     private void scheduleStepEnd(SimulatedRun run) {
         SimulatedStep simulatedStep = run.currentStep();
         if (run.isRollingBack()) {
-            eventQueue.scheduleAfter(simulationRandom.undoSeconds(simulatedStep), () -> onWorkEnded(run, WorkState.COMPLETE));
+            eventQueue.scheduleAfter(
+                    simulationRandom.undoSeconds(simulatedStep), () -> onWorkEnded(run, WorkState.COMPLETE));
             return;
         }
         java.time.Duration elapsed = run.runNumber == 0 && run.stepIndex() == run.schedule.currentIndex()
                 ? run.schedule.elapsed()
                 : java.time.Duration.ZERO;
         int occurrence = run.runNumber * 1000 + run.attempt();
-        SimulationRandom.AttemptDraw draw = simulationRandom.drawAttempt(run.member.place(), run.stepIndex(), occurrence, simulatedStep, elapsed);
-        eventQueue.scheduleAfter(draw.seconds(), () -> onWorkEnded(run, draw.fails() ? WorkState.FAILED : WorkState.COMPLETE));
+        SimulationRandom.AttemptDraw draw =
+                simulationRandom.drawAttempt(run.member.place(), run.stepIndex(), occurrence, simulatedStep, elapsed);
+        eventQueue.scheduleAfter(
+                draw.seconds(), () -> onWorkEnded(run, draw.fails() ? WorkState.FAILED : WorkState.COMPLETE));
     }
 
     private void onWorkEnded(SimulatedRun run, WorkState workState) {
@@ -176,7 +188,8 @@ public final class SimulatedRunDriver {
             return;
         }
         int occurrence = run.runNumber * 1000 + run.attempt();
-        boolean rollsBack = !run.isPastPointOfNoReturn() && simulationRandom.drawRollbackDecision(run.member.place(), run.stepIndex(), occurrence);
+        boolean rollsBack = !run.isPastPointOfNoReturn()
+                && simulationRandom.drawRollbackDecision(run.member.place(), run.stepIndex(), occurrence);
         changeState(run, rollsBack ? attention.rollBack() : attention.resume(), SIMULATED_OPERATOR);
         setNeedsAttention(run, false);
         advance(run);
@@ -194,7 +207,11 @@ public final class SimulatedRunDriver {
             simulationState.setProgress(
                     member,
                     new ClusterProgress(
-                            progress.phase(), progress.since(), progress.pastPointOfNoReturn(), needsAttention, Optional.empty()));
+                            progress.phase(),
+                            progress.since(),
+                            progress.pastPointOfNoReturn(),
+                            needsAttention,
+                            Optional.empty()));
         }
     }
 

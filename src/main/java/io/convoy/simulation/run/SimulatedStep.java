@@ -12,7 +12,12 @@ import java.time.Duration;
  * @param passesPointOfNoReturn whether a rollback is impossible after this step
  */
 public record SimulatedStep(
-        String name, String phase, Duration expected, double p90Factor, boolean interruptible, boolean passesPointOfNoReturn) {
+        String name,
+        String phase,
+        Duration expected,
+        double p90Factor,
+        boolean interruptible,
+        boolean passesPointOfNoReturn) {
 
     /** Undoing a step is assumed to take half as long as executing it. */
     private static final int UNDO_DURATION_DIVISOR = 2;

@@ -21,14 +21,18 @@ final class SimulationRandom {
     SimulationRandom(long seed, RandomnessModel randomness) {
         this.seed = seed;
         this.randomness = randomness;
-        double sigma = Math.log(randomness.calibration().p90() / randomness.calibration().median()) / RandomnessModel.Z_SCORE_P90;
-        this.durationFactor = randomness.calibration().median() * Math.exp(sigma * randomFor(-1, 0, 0).nextGaussian());
+        double sigma = Math.log(randomness.calibration().p90()
+                        / randomness.calibration().median())
+                / RandomnessModel.Z_SCORE_P90;
+        this.durationFactor = randomness.calibration().median()
+                * Math.exp(sigma * randomFor(-1, 0, 0).nextGaussian());
     }
 
     /** The duration and result of one attempt at a step. */
     record AttemptDraw(long seconds, boolean fails) {}
 
-    AttemptDraw drawAttempt(int memberIndex, int stepIndex, int attempt, SimulatedStep simulatedStep, Duration elapsed) {
+    AttemptDraw drawAttempt(
+            int memberIndex, int stepIndex, int attempt, SimulatedStep simulatedStep, Duration elapsed) {
         SplittableRandom random = randomFor(memberIndex, stepIndex, attempt);
         long seconds = Math.max(0, drawDurationSeconds(simulatedStep, elapsed, random) - elapsed.toSeconds());
         double failureProbability = randomness.failureModel().failureProbability();
@@ -79,7 +83,9 @@ final class SimulationRandom {
 
     private long drawDelaySeconds(Duration median, int memberIndex, int occurrence) {
         double factor = randomness.variesDurations()
-                ? Math.exp(0.7 * randomFor(memberIndex, REACTION_STREAM - 1, occurrence).nextGaussian())
+                ? Math.exp(0.7
+                        * randomFor(memberIndex, REACTION_STREAM - 1, occurrence)
+                                .nextGaussian())
                 : 1;
         return 1 + Math.round(median.toSeconds() * factor);
     }

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param ends when each cluster's last run ended, in the same form
  * @param unfinished the clusters that never finished because they stayed blocked
  */
-public record SimulationResult(ProgramRoster roster, Instant start, List<Instant> starts, List<Instant> ends, List<ProgramMember> unfinished) {
+public record SimulationResult(
+        ProgramRoster roster, Instant start, List<Instant> starts, List<Instant> ends, List<ProgramMember> unfinished) {
 
     /** Returns the latest end among the clusters that finished. */
     public Instant lastEnd() {
@@ -32,8 +33,11 @@ public record SimulationResult(ProgramRoster roster, Instant start, List<Instant
 
     /** Returns when all clusters of a wave have finished, or empty if one never does. */
     public Optional<Instant> waveCompletionTime(String wave) {
-        boolean hasUnfinished = unfinished.stream().anyMatch(member -> member.wave().name().equals(wave));
-        return hasUnfinished ? Optional.empty() : Optional.of(lastEndInWave(wave).orElse(start));
+        boolean hasUnfinished =
+                unfinished.stream().anyMatch(member -> member.wave().name().equals(wave));
+        return hasUnfinished
+                ? Optional.empty()
+                : Optional.of(lastEndInWave(wave).orElse(start));
     }
 
     public Duration duration() {

@@ -1,14 +1,14 @@
 package io.convoy.simulation.run;
 
 import io.convoy.base.Actor;
+import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.ClusterProgress;
-import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.FailureThresholds;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
-import io.convoy.program.decide.FailureThresholds;
 import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.decide.WithholdReason;
@@ -102,8 +102,13 @@ public final class Simulator {
         ProgramSituation initialSituation = scenario.initialSituation();
         initialSituation.holds().forEach(listener::onHoldSet);
         roster.members().forEach(this::initializeCluster);
-        initialSituation.waves().forEach((wave, waveStatus) -> notifyWaveState(wave, waveStatus.state(), "", SimulatedRunDriver.SIMULATED_OPERATOR));
-        scenario.interventions().forEach(intervention -> eventQueue.scheduleAt(EventQueue.ceilToEpochSecond(intervention.at()), () -> applyIntervention(intervention)));
+        initialSituation
+                .waves()
+                .forEach((wave, waveStatus) ->
+                        notifyWaveState(wave, waveStatus.state(), "", SimulatedRunDriver.SIMULATED_OPERATOR));
+        scenario.interventions()
+                .forEach(intervention -> eventQueue.scheduleAt(
+                        EventQueue.ceilToEpochSecond(intervention.at()), () -> applyIntervention(intervention)));
     }
 
     private void initializeCluster(ProgramMember member) {
@@ -145,12 +150,15 @@ public final class Simulator {
     }
 
     private void runAdmission() {
-        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, simulationState.situationAt(eventQueue.now()));
+        List<AdmissionDecision> decisions =
+                ClusterAdmission.decideAll(roster, simulationState.situationAt(eventQueue.now()));
         listener.onAdmissionDecided(eventQueue.now(), decisions);
         nextAdmissionSecond = EventQueue.NEVER;
         for (AdmissionDecision decision : decisions) {
             if (decision instanceof AdmissionDecision.Withheld withheld) {
-                futureReleaseTime(withheld.reason()).ifPresent(releaseTime -> nextAdmissionSecond = Math.min(nextAdmissionSecond, EventQueue.ceilToEpochSecond(releaseTime)));
+                futureReleaseTime(withheld.reason())
+                        .ifPresent(releaseTime -> nextAdmissionSecond =
+                                Math.min(nextAdmissionSecond, EventQueue.ceilToEpochSecond(releaseTime)));
             }
         }
         for (AdmissionDecision decision : decisions) {
@@ -201,24 +209,31 @@ public final class Simulator {
     }
 
     private void pauseFailingWaves() {
-        List<FailureThresholds.Breach> breaches = FailureThresholds.findBreaches(roster, simulationState.situationAt(eventQueue.now()));
+        List<FailureThresholds.Breach> breaches =
+                FailureThresholds.findBreaches(roster, simulationState.situationAt(eventQueue.now()));
         if (breaches.isEmpty()) {
             return;
         }
         breaches.forEach(breach -> pauseWave(breach.wave(), breach.reason(), Actor.CONVOY));
         // One operator resumes all of these waves at the same time.
-        eventQueue.scheduleAfter(simulationRandom.drawReactionSeconds(-1, pauseCount++), () -> breaches.forEach(breach -> resumeWave(breach.wave())));
+        eventQueue.scheduleAfter(
+                simulationRandom.drawReactionSeconds(-1, pauseCount++),
+                () -> breaches.forEach(breach -> resumeWave(breach.wave())));
     }
 
     private void pauseWave(Wave wave, String reason, Actor actor) {
-        int acknowledgedFailures = simulationState.situationAt(eventQueue.now()).waveStatusOf(wave.name()).acknowledgedFailures();
+        int acknowledgedFailures = simulationState
+                .situationAt(eventQueue.now())
+                .waveStatusOf(wave.name())
+                .acknowledgedFailures();
         notifyWaveState(wave.name(), WaveState.PAUSED, reason, actor);
         simulationState.setWaveStatus(wave.name(), new WaveControlState(WaveState.PAUSED, acknowledgedFailures));
         runsInWave(wave).forEach(driver::pauseRun);
     }
 
     private void resumeWave(Wave wave) {
-        int failures = FailureThresholds.countFailedClusters(roster, simulationState.situationAt(eventQueue.now()), wave);
+        int failures =
+                FailureThresholds.countFailedClusters(roster, simulationState.situationAt(eventQueue.now()), wave);
         notifyWaveState(wave.name(), WaveState.STARTED, "", SimulatedRunDriver.SIMULATED_OPERATOR);
         simulationState.setWaveStatus(wave.name(), new WaveControlState(WaveState.STARTED, failures));
         runsInWave(wave).forEach(driver::resumeRun);
@@ -243,7 +258,9 @@ public final class Simulator {
             listener.onHoldRemoved(eventQueue.now(), remove.scope());
             simulationState.removeHold(remove.scope());
         } else if (intervention instanceof Intervention.PauseWave pause) {
-            roster.program().findWave(pause.wave()).ifPresent(wave -> pauseWave(wave, "", SimulatedRunDriver.SIMULATED_OPERATOR));
+            roster.program()
+                    .findWave(pause.wave())
+                    .ifPresent(wave -> pauseWave(wave, "", SimulatedRunDriver.SIMULATED_OPERATOR));
         } else if (intervention instanceof Intervention.ResumeWave resume) {
             roster.program().findWave(resume.wave()).ifPresent(this::resumeWave);
         }

@@ -35,7 +35,9 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
      * {@link SchedulingSubject}.
      */
     public static StepSchedule defaultFor(SchedulingSubject subject, DurationModel durationModel) {
-        return subject.traits().valuesIn(Dimension.KIND).contains("kafka") ? defaultForKafka(subject, durationModel) : defaultForCassandra(subject, durationModel);
+        return subject.traits().valuesIn(Dimension.KIND).contains("kafka")
+                ? defaultForKafka(subject, durationModel)
+                : defaultForCassandra(subject, durationModel);
     }
 
     /** Returns a copy that has been at the given step for the given time. */
@@ -55,17 +57,27 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
         return of(defaultSteps("join-brokers", "move-partitions", "move-controllers", subject, durationModel));
     }
 
-    private static List<SimulatedStep> defaultSteps(String joinStep, String copyStep, String cutoverStep, SchedulingSubject subject, DurationModel durationModel) {
+    private static List<SimulatedStep> defaultSteps(
+            String joinStep,
+            String copyStep,
+            String cutoverStep,
+            SchedulingSubject subject,
+            DurationModel durationModel) {
         Duration preparationTime = durationModel.preparationTime();
         Duration completionTime = durationModel.completionTime();
         Duration joinDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(30, preparationTime));
         Duration cutoverDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(15, completionTime));
         return List.of(
                 SimulatedStep.interruptible("preflight", percentOf(5, preparationTime), LOW_P90_FACTOR),
-                SimulatedStep.interruptible("provision", percentOf(95, preparationTime).minus(joinDuration), DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible(
+                        "provision", percentOf(95, preparationTime).minus(joinDuration), DEFAULT_P90_FACTOR),
                 SimulatedStep.atomic(joinStep, joinDuration, DEFAULT_P90_FACTOR),
-                SimulatedStep.interruptible(copyStep, durationModel.estimateStreaming(subject.nodes(), subject.dataBytes()), DEFAULT_P90_FACTOR),
-                SimulatedStep.interruptible("verify", percentOf(60, completionTime).minus(cutoverDuration), DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible(
+                        copyStep,
+                        durationModel.estimateStreaming(subject.nodes(), subject.dataBytes()),
+                        DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible(
+                        "verify", percentOf(60, completionTime).minus(cutoverDuration), DEFAULT_P90_FACTOR),
                 SimulatedStep.atomic(cutoverStep, cutoverDuration, DEFAULT_P90_FACTOR),
                 SimulatedStep.pointOfNoReturn("point-of-no-return", Duration.ZERO),
                 SimulatedStep.interruptible("retire", percentOf(40, completionTime), DEFAULT_P90_FACTOR));

@@ -43,8 +43,8 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
     }
 
     static List<CalendarDay> groupByDay(List<CalendarEntry> entries, Span visibleRange, ZoneId zone) {
-        TreeMap<LocalDate, List<CalendarEntry>> entriesByDay =
-                entries.stream().collect(groupingBy(entry -> displayDate(entry, visibleRange, zone), TreeMap::new, toList()));
+        TreeMap<LocalDate, List<CalendarEntry>> entriesByDay = entries.stream()
+                .collect(groupingBy(entry -> displayDate(entry, visibleRange, zone), TreeMap::new, toList()));
         return entriesByDay.entrySet().stream()
                 .map(day -> new CalendarDay(
                         day.getKey(),
@@ -56,7 +56,8 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
 
     private static LocalDate displayDate(CalendarEntry entry, Span visibleRange, ZoneId zone) {
         boolean startsBeforeRange = entry.span().from().isBefore(visibleRange.from());
-        return LocalDate.ofInstant(startsBeforeRange ? visibleRange.from() : entry.span().from(), zone);
+        return LocalDate.ofInstant(
+                startsBeforeRange ? visibleRange.from() : entry.span().from(), zone);
     }
 
     private static String formatTime(CalendarEntry entry, ZoneId zone) {

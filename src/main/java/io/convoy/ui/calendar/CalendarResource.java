@@ -5,8 +5,8 @@ import io.convoy.api.program.CalendarFeedIssuer;
 import io.convoy.api.program.VisibleTimeline;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -63,7 +63,10 @@ class CalendarResource {
                 firstDay.atStartOfDay(page.zone()).toInstant(),
                 endDay.atStartOfDay(page.zone()).toInstant());
         return new CalendarPage(
-                page, CalendarDay.groupByDay(timelines.listCalendarEntries(visibleRange), visibleRange, page.zone()), firstDay.minusDays(DAYS_PER_PAGE), endDay);
+                page,
+                CalendarDay.groupByDay(timelines.listCalendarEntries(visibleRange), visibleRange, page.zone()),
+                firstDay.minusDays(DAYS_PER_PAGE),
+                endDay);
     }
 
     private static LocalDate parseDateOrToday(@Nullable String text, LocalDate today) {
@@ -80,6 +83,7 @@ class CalendarResource {
     @Operation(hidden = true)
     public TemplateInstance createFeed(@Context UriInfo uri) {
         return new FeedPage(
-                pages.createView(Section.CALENDAR, "Subscribe to the calendar").withoutLiveUpdates(), feedIssuer.issueFeed(uri));
+                pages.createView(Section.CALENDAR, "Subscribe to the calendar").withoutLiveUpdates(),
+                feedIssuer.issueFeed(uri));
     }
 }

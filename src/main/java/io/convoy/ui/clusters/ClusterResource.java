@@ -1,16 +1,16 @@
 package io.convoy.ui.clusters;
 
 import io.convoy.api.http.RequiresPermission;
-import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.ClusterLookup;
+import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.api.program.VisibleExplanations;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.StoredCluster;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -37,7 +37,11 @@ class ClusterResource {
     private final ClusterViewLoader viewLoader;
 
     ClusterResource(
-            PageSupport pages, ClusterLookup clusters, VisibleClusters fleet, VisibleExplanations explanations, ClusterViewLoader viewLoader) {
+            PageSupport pages,
+            ClusterLookup clusters,
+            VisibleClusters fleet,
+            VisibleExplanations explanations,
+            ClusterViewLoader viewLoader) {
         this.pages = pages;
         this.clusters = clusters;
         this.fleet = fleet;
@@ -57,7 +61,9 @@ class ClusterResource {
         ClusterName name = stored.cluster().name();
         PageView page = pages.createView(Section.FLEET, name.value());
         return new ClusterPage(
-                page, viewLoader.loadView(stored.cluster(), fleet.summarizeCluster(stored.cluster()), explanations.explainCluster(name)));
+                page,
+                viewLoader.loadView(
+                        stored.cluster(), fleet.summarizeCluster(stored.cluster()), explanations.explainCluster(name)));
     }
 
     /**

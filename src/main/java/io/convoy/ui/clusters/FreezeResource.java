@@ -34,7 +34,8 @@ class FreezeResource {
     private final CallerIdentity caller;
     private final Clock clock;
 
-    FreezeResource(PageSupport pages, ClusterLookup clusters, OperatorFreezes freezes, CallerIdentity caller, Clock clock) {
+    FreezeResource(
+            PageSupport pages, ClusterLookup clusters, OperatorFreezes freezes, CallerIdentity caller, Clock clock) {
         this.pages = pages;
         this.clusters = clusters;
         this.freezes = freezes;
@@ -51,7 +52,8 @@ class FreezeResource {
             @FormParam("reason") @Nullable String reason,
             @FormParam("duration") @Nullable String duration) {
         Cluster cluster = clusters.requireCluster(name).cluster();
-        Instant until = clock.instant().plus(RequestDurations.parse(Objects.requireNonNullElse(duration, ""), "/duration"));
+        Instant until =
+                clock.instant().plus(RequestDurations.parse(Objects.requireNonNullElse(duration, ""), "/duration"));
         freezes.setFreeze(cluster, PageSupport.requireReason(reason), until, caller.actor());
         return pages.redirectWithMessage("/ui/clusters/" + cluster.name(), "The schema is frozen");
     }

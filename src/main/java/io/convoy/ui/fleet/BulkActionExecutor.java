@@ -21,7 +21,8 @@ class BulkActionExecutor {
     private final WaveReassigner waveReassigner;
     private final BulkPlanner bulkPlanner;
 
-    BulkActionExecutor(HoldService holds, ClusterSkipService skipService, WaveReassigner waveReassigner, BulkPlanner bulkPlanner) {
+    BulkActionExecutor(
+            HoldService holds, ClusterSkipService skipService, WaveReassigner waveReassigner, BulkPlanner bulkPlanner) {
         this.holds = holds;
         this.skipService = skipService;
         this.waveReassigner = waveReassigner;
@@ -32,7 +33,9 @@ class BulkActionExecutor {
         List<ClusterName> clusters = preview.eligibleClusters();
         return switch (preview.order().action()) {
             case PLAN -> bulkPlanner.planAll(clusters, actor);
-            case HOLD -> applyToEach(clusters, name -> holds.setHold(clusterScope(name), reason, Optional.empty(), false, actor));
+            case HOLD ->
+                applyToEach(
+                        clusters, name -> holds.setHold(clusterScope(name), reason, Optional.empty(), false, actor));
             case RELEASE -> applyToEach(clusters, name -> holds.removeHold(clusterScope(name), actor));
             case SKIP -> applyToEach(clusters, name -> skipService.skipCluster(name, reason, actor));
             case WAVE -> {

@@ -1,10 +1,10 @@
 package io.convoy.ui.fleet;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.Refusal;
-import io.convoy.identity.roles.Grants;
-import io.convoy.identity.roles.FleetLocation;
 import io.convoy.base.Plurals;
+import io.convoy.base.Refusal;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Grants;
 import io.convoy.program.model.Wave;
 import java.util.Arrays;
 import java.util.List;

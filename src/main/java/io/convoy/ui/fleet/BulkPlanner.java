@@ -2,8 +2,8 @@ package io.convoy.ui.fleet;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.plan.review.PlanService;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -38,7 +38,8 @@ class BulkPlanner {
         Queue<ClusterName> queue = new ConcurrentLinkedQueue<>(clusters);
         Map<ClusterName, Optional<String>> errorsByCluster = new ConcurrentHashMap<>();
         CompletableFuture<?>[] futures = IntStream.range(0, CONCURRENCY)
-                .mapToObj(worker -> workers.submitAfterCurrent(worker, () -> planQueuedClusters(queue, errorsByCluster, actor)))
+                .mapToObj(worker ->
+                        workers.submitAfterCurrent(worker, () -> planQueuedClusters(queue, errorsByCluster, actor)))
                 .toArray(CompletableFuture[]::new);
         CompletableFuture.allOf(futures)
                 .completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -46,7 +47,8 @@ class BulkPlanner {
         return new BulkResult(clusters, errorsByCluster);
     }
 
-    private void planQueuedClusters(Queue<ClusterName> queue, Map<ClusterName, Optional<String>> errorsByCluster, Actor actor) {
+    private void planQueuedClusters(
+            Queue<ClusterName> queue, Map<ClusterName, Optional<String>> errorsByCluster, Actor actor) {
         for (ClusterName next = queue.poll(); next != null; next = queue.poll()) {
             ClusterName cluster = next;
             errorsByCluster.put(cluster, BulkResult.runAndCatch(cluster, () -> plans.createPlan(cluster, actor)));

@@ -39,11 +39,15 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
     }
 
     public List<VerdictGroup> includedGroups() {
-        return groupByVerdict().stream().filter(group -> group.verdict().possible()).toList();
+        return groupByVerdict().stream()
+                .filter(group -> group.verdict().possible())
+                .toList();
     }
 
     public List<VerdictGroup> excludedGroups() {
-        return groupByVerdict().stream().filter(group -> !group.verdict().possible()).toList();
+        return groupByVerdict().stream()
+                .filter(group -> !group.verdict().possible())
+                .toList();
     }
 
     private List<VerdictGroup> groupByVerdict() {

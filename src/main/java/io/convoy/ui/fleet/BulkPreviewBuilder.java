@@ -29,7 +29,8 @@ class BulkPreviewBuilder {
     private final WaveReassigner waveReassigner;
     private final CallerPermissions permissions;
 
-    BulkPreviewBuilder(WaveReports waves, HoldService holds, WaveReassigner waveReassigner, CallerPermissions permissions) {
+    BulkPreviewBuilder(
+            WaveReports waves, HoldService holds, WaveReassigner waveReassigner, CallerPermissions permissions) {
         this.waves = waves;
         this.holds = holds;
         this.waveReassigner = waveReassigner;
@@ -48,7 +49,9 @@ class BulkPreviewBuilder {
         for (ClusterSummary cluster : clusters) {
             ClusterName name = new ClusterName(cluster.name());
             BulkCandidate candidate = new BulkCandidate(cluster, Optional.ofNullable(phases.get(name)), activeHolds);
-            verdictsByCluster.put(name, rejectIfForbidden(order.action().permission(), name).orElseGet(() -> predictor.predict(candidate)));
+            verdictsByCluster.put(
+                    name,
+                    rejectIfForbidden(order.action().permission(), name).orElseGet(() -> predictor.predict(candidate)));
         }
         BulkPreview preview = new BulkPreview(order, verdictsByCluster);
         return order.action() == BulkAction.WAVE ? applyProgramChecks(preview) : preview;
@@ -73,7 +76,8 @@ class BulkPreviewBuilder {
 
     private BulkPreview applyProgramChecks(BulkPreview preview) {
         Map<ClusterName, Verdict> verdicts = new LinkedHashMap<>(preview.verdicts());
-        waveReassigner.findObjections(preview.eligibleClusters(), preview.order().wave())
+        waveReassigner
+                .findObjections(preview.eligibleClusters(), preview.order().wave())
                 .forEach((cluster, objection) -> verdicts.put(cluster, Verdict.excluded(objection)));
         return new BulkPreview(preview.order(), verdicts);
     }

@@ -6,8 +6,8 @@ import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.ConsoleUrl;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -35,7 +35,12 @@ class BulkResource {
     private final BulkActionExecutor executor;
     private final CallerIdentity caller;
 
-    BulkResource(PageSupport pages, VisibleClusters fleet, BulkPreviewBuilder previewBuilder, BulkActionExecutor executor, CallerIdentity caller) {
+    BulkResource(
+            PageSupport pages,
+            VisibleClusters fleet,
+            BulkPreviewBuilder previewBuilder,
+            BulkActionExecutor executor,
+            CallerIdentity caller) {
         this.pages = pages;
         this.fleet = fleet;
         this.previewBuilder = previewBuilder;
@@ -64,7 +69,10 @@ class BulkResource {
     @Operation(hidden = true)
     public TemplateInstance showPreview(
             @BeanParam ClusterFilter filter, @BeanParam BulkForm form, @FormParam("action") @Nullable String action) {
-        return previewPage(previewBuilder.buildPreview(BulkOrder.parse(action), form.resolveSelectedClusters(fleet, filter)), form, List.of());
+        return previewPage(
+                previewBuilder.buildPreview(BulkOrder.parse(action), form.resolveSelectedClusters(fleet, filter)),
+                form,
+                List.of());
     }
 
     @POST
@@ -121,7 +129,8 @@ class BulkResource {
         String message = order.resultMessage(result.done());
         return result.done().size() == result.clusters().size()
                 ? pages.redirectWithMessage(listUrl(), message)
-                : Response.ok(new ResultPage(pages.createView(Section.FLEET, message).withoutLiveUpdates(), result, listUrl()))
+                : Response.ok(new ResultPage(
+                                pages.createView(Section.FLEET, message).withoutLiveUpdates(), result, listUrl()))
                         .build();
     }
 

@@ -38,7 +38,8 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
 
     private static Verdict predictHold(BulkCandidate candidate) {
         if (candidate.findClusterHold().isPresent()) {
-            return Verdict.excluded("It is held already: " + candidate.findClusterHold().get().reason());
+            return Verdict.excluded(
+                    "It is held already: " + candidate.findClusterHold().get().reason());
         }
         if (candidate.isMigrated()) {
             return ALREADY_MIGRATED;
@@ -50,7 +51,8 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
     }
 
     private static Verdict predictRelease(BulkCandidate candidate) {
-        String broaderScope = candidate.findBroaderHold().map(hold -> hold.scope().value()).orElse("");
+        String broaderScope =
+                candidate.findBroaderHold().map(hold -> hold.scope().value()).orElse("");
         if (candidate.findClusterHold().isEmpty()) {
             return Verdict.excluded(
                     broaderScope.isEmpty()
@@ -61,7 +63,9 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
             return Verdict.allowed("Its own hold is released; the hold of " + broaderScope + " still applies");
         }
         return Verdict.allowed(
-                candidate.hasActiveRun() ? "Its run continues" : "It starts as soon as its wave, windows and limits allow it");
+                candidate.hasActiveRun()
+                        ? "Its run continues"
+                        : "It starts as soon as its wave, windows and limits allow it");
     }
 
     private static Verdict predictSkip(BulkCandidate candidate) {
@@ -73,7 +77,8 @@ record BulkVerdictPredictor(BulkOrder order, WaveState state) {
         }
         return candidate.lastRunSucceeded()
                 ? ALREADY_MIGRATED
-                : Verdict.allowed("Its wave continues without it, until an operator includes it again with ./convoy retry");
+                : Verdict.allowed(
+                        "Its wave continues without it, until an operator includes it again with ./convoy retry");
     }
 
     private Verdict predictWaveAssignment(BulkCandidate candidate) {

@@ -38,18 +38,22 @@ class ClusterOutlookLoader {
     record ClusterOutlook(long done, int steps, @Nullable Instant start) {}
 
     Function<ClusterSummary, ClusterOutlook> load() {
-        Map<ClusterName, Run> activeRuns = runs.listActive().stream().collect(Collectors.toMap(Run::cluster, run -> run));
+        Map<ClusterName, Run> activeRuns =
+                runs.listActive().stream().collect(Collectors.toMap(Run::cluster, run -> run));
         Function<ClusterName, Optional<Instant>> expectedStarts = timelines.expectedStarts();
         return cluster -> {
             ClusterName name = new ClusterName(cluster.name());
-            List<StepReport> steps =
-                    Optional.ofNullable(activeRuns.get(name)).map(runs::listSteps).orElse(List.of());
+            List<StepReport> steps = Optional.ofNullable(activeRuns.get(name))
+                    .map(runs::listSteps)
+                    .orElse(List.of());
             return new ClusterOutlook(
                     steps.stream()
                             .filter(step -> step.status() == RunReport.StepStatus.DONE)
                             .count(),
                     steps.size(),
-                    cluster.state().equals("NOT_STARTED") ? expectedStarts.apply(name).orElse(null) : null);
+                    cluster.state().equals("NOT_STARTED")
+                            ? expectedStarts.apply(name).orElse(null)
+                            : null);
         };
     }
 }

@@ -5,8 +5,8 @@ import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.service.ProgramService;
 import io.quarkus.qute.CheckedTemplate;
@@ -34,7 +34,8 @@ class FleetResource {
     private final ProgramService programs;
     private final ClusterOutlookLoader outlookLoader;
 
-    FleetResource(PageSupport pages, VisibleClusters fleet, ProgramService programs, ClusterOutlookLoader outlookLoader) {
+    FleetResource(
+            PageSupport pages, VisibleClusters fleet, ProgramService programs, ClusterOutlookLoader outlookLoader) {
         this.pages = pages;
         this.fleet = fleet;
         this.programs = programs;
@@ -75,6 +76,7 @@ class FleetResource {
                 page,
                 view,
                 view.rows(outlookLoader.load()),
-                BulkOrder.listPermitted(page.grants(), programs.readProgram().program().waves()));
+                BulkOrder.listPermitted(
+                        page.grants(), programs.readProgram().program().waves()));
     }
 }

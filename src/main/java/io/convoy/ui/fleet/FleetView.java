@@ -83,7 +83,8 @@ record FleetView(
     /** Returns the table headers. Each sorts by its column, and reverses the order when clicked again. */
     public List<ListLink> columnHeaders() {
         Stream<ListLink> nameHeader = Stream.of(sortLink("Cluster", "name", false));
-        Stream<ListLink> optionalHeaders = columns.stream().map(column -> sortLink(column.title(), column.word(), column.isNumber()));
+        Stream<ListLink> optionalHeaders =
+                columns.stream().map(column -> sortLink(column.title(), column.word(), column.isNumber()));
         return Stream.of(nameHeader, optionalHeaders, Stream.of(sortLink("State", "state", false)))
                 .flatMap(headers -> headers)
                 .toList();
@@ -109,7 +110,9 @@ record FleetView(
 
     /** Returns the URL of the previous page, or an empty string on the first page. */
     public String previous() {
-        return number > 1 ? address.withParameter("page", String.valueOf(number - 1)).toString() : "";
+        return number > 1
+                ? address.withParameter("page", String.valueOf(number - 1)).toString()
+                : "";
     }
 
     /** Returns the URL of the next page, or an empty string on the last page. */
@@ -129,6 +132,9 @@ record FleetView(
     }
 
     public String csv() {
-        return address.withoutParameter("page").withoutParameter("group").at("/ui/clusters.csv").toString();
+        return address.withoutParameter("page")
+                .withoutParameter("group")
+                .at("/ui/clusters.csv")
+                .toString();
     }
 }

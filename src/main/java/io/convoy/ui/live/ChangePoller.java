@@ -56,7 +56,8 @@ class ChangePoller {
         return Multi.createBy()
                 .concatenating()
                 .streams(initialEvent, sharedPolls.onOverflow().drop())
-                .map(event -> new ChangeEvent(event.number(), event.token(), !event.token().equals(lastToken.getAndSet(event.token()))))
+                .map(event -> new ChangeEvent(
+                        event.number(), event.token(), !event.token().equals(lastToken.getAndSet(event.token()))))
                 .filter(event -> event.changed() || event.number() % POLLS_PER_KEEP_ALIVE == 0);
     }
 }

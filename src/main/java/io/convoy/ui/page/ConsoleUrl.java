@@ -51,8 +51,7 @@ public record ConsoleUrl(String path, Map<String, List<String>> query) {
     @Override
     public String toString() {
         String queryString = query.entrySet().stream()
-                .flatMap(
-                        entry -> entry.getValue().stream().map(value -> encode(entry.getKey()) + "=" + encode(value)))
+                .flatMap(entry -> entry.getValue().stream().map(value -> encode(entry.getKey()) + "=" + encode(value)))
                 .collect(joining("&"));
         return queryString.isEmpty() ? path : path + "?" + queryString;
     }

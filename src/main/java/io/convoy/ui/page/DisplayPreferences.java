@@ -1,7 +1,7 @@
 package io.convoy.ui.page;
 
-import io.convoy.base.Refusal;
 import io.convoy.base.NearestWord;
+import io.convoy.base.Refusal;
 import jakarta.ws.rs.core.NewCookie;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,8 @@ public record DisplayPreferences(ZoneId zone, String theme) {
     /** Parses the preferences form. An unknown time zone is rejected, and an empty one means UTC. */
     public static DisplayPreferences fromForm(String zone, String theme) {
         String name = zone.strip();
-        return new DisplayPreferences(name.isEmpty() ? UTC : parseZone(name).orElseThrow(() -> unknownZoneError(name)), theme);
+        return new DisplayPreferences(
+                name.isEmpty() ? UTC : parseZone(name).orElseThrow(() -> unknownZoneError(name)), theme);
     }
 
     private static Refusal unknownZoneError(String zone) {
@@ -48,7 +49,9 @@ public record DisplayPreferences(ZoneId zone, String theme) {
     /** Reads the preferences from cookies. Missing or invalid values default to UTC and the system's theme. */
     static DisplayPreferences fromCookies(Function<String, Optional<String>> cookies) {
         return new DisplayPreferences(
-                cookies.apply(ZONE_COOKIE).flatMap(DisplayPreferences::parseZone).orElse(UTC),
+                cookies.apply(ZONE_COOKIE)
+                        .flatMap(DisplayPreferences::parseZone)
+                        .orElse(UTC),
                 cookies.apply(THEME_COOKIE).orElse(""));
     }
 

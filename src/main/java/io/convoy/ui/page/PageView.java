@@ -40,7 +40,8 @@ public record PageView(
         String pulse,
         String said) {
 
-    private static final DateTimeFormatter FULL_FORMAT = DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss zzz", Locale.UK);
+    private static final DateTimeFormatter FULL_FORMAT =
+            DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss zzz", Locale.UK);
     private static final DateTimeFormatter SHORT_FORMAT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK);
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK);
     private static final Duration JUST_NOW_THRESHOLD = Duration.ofSeconds(5);
@@ -92,7 +93,9 @@ public record PageView(
         if (elapsed.abs().compareTo(JUST_NOW_THRESHOLD) < 0) {
             return "just now";
         }
-        return elapsed.isNegative() ? "in " + DurationText.format(elapsed.negated()) : DurationText.format(elapsed) + " ago";
+        return elapsed.isNegative()
+                ? "in " + DurationText.format(elapsed.negated())
+                : DurationText.format(elapsed) + " ago";
     }
 
     /** Formats a duration like {@code 2 min 11 s}. */

@@ -20,12 +20,14 @@ record PaletteEntry(String title, String kind, String address) {
      * name precedes longer names.
      */
     static List<PaletteEntry> search(Stream<PaletteEntry> entries, String query) {
-        List<String> words = Arrays.stream(query.strip().toLowerCase(Locale.ROOT).split("\\s+"))
+        List<String> words = Arrays.stream(
+                        query.strip().toLowerCase(Locale.ROOT).split("\\s+"))
                 .limit(MAX_QUERY_WORDS)
                 .toList();
         Stream<PaletteEntry> matches = query.isBlank()
                 ? entries
-                : entries.filter(entry -> entry.containsAllWords(words)).sorted(Comparator.comparingInt(entry -> entry.title.length()));
+                : entries.filter(entry -> entry.containsAllWords(words))
+                        .sorted(Comparator.comparingInt(entry -> entry.title.length()));
         return matches.limit(MAX_RESULTS).toList();
     }
 

@@ -10,8 +10,8 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.ConsoleUrl;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -87,11 +87,13 @@ class PaletteResource {
         return Stream.of(
                         runEntry,
                         pauseOrResume,
-                        actionEntry(page, Permission.MOVE_UNDO, "Roll back " + run.cluster(), address + "#act-rollback"))
+                        actionEntry(
+                                page, Permission.MOVE_UNDO, "Roll back " + run.cluster(), address + "#act-rollback"))
                 .flatMap(stream -> stream);
     }
 
-    private static Stream<PaletteEntry> actionEntry(PageView page, Permission permission, String title, String address) {
+    private static Stream<PaletteEntry> actionEntry(
+            PageView page, Permission permission, String title, String address) {
         return page.can(permission.word()) ? Stream.of(new PaletteEntry(title, "action", address)) : Stream.empty();
     }
 }

@@ -9,8 +9,8 @@ import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanComment;
 import io.convoy.plan.review.PlanCommentService;
 import io.convoy.plan.review.PlanService;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -39,7 +39,12 @@ class PlansResource {
     private final PlanCommentService comments;
     private final CallerPermissions permissions;
 
-    PlansResource(PageSupport pages, VisibleActionItems actionItems, PlanService plans, PlanCommentService comments, CallerPermissions permissions) {
+    PlansResource(
+            PageSupport pages,
+            VisibleActionItems actionItems,
+            PlanService plans,
+            PlanCommentService comments,
+            CallerPermissions permissions) {
         this.pages = pages;
         this.actionItems = actionItems;
         this.plans = plans;

@@ -12,8 +12,8 @@ import io.convoy.plan.review.PlanCommentService;
 import io.convoy.plan.review.PlanReviewAssembler;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.plan.review.PlanService;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -110,7 +110,8 @@ class ReviewResource {
         PlanRevision plan = plans.requireRevision(name, revision);
         fourEyes.checkApproval(plan);
         plans.approvePlan(name, plan.revision(), parseDigest(digest), comment == null ? "" : comment, caller.actor());
-        return redirectToReview(name, revision, "page", "Revision " + plan.revision() + " of the plan of " + name + " is approved");
+        return redirectToReview(
+                name, revision, "page", "Revision " + plan.revision() + " of the plan of " + name + " is approved");
     }
 
     private static Digest parseDigest(@Nullable String text) {

@@ -135,7 +135,8 @@ final class ReviewView {
 
     private List<PlanStepRow> toStepRows(List<StepText> steps) {
         return steps.stream()
-                .map(step -> new PlanStepRow(step, approvedSteps.contains(step.id()), review.findCommentsOn(Optional.of(step.id()))))
+                .map(step -> new PlanStepRow(
+                        step, approvedSteps.contains(step.id()), review.findCommentsOn(Optional.of(step.id()))))
                 .toList();
     }
 
@@ -144,11 +145,15 @@ final class ReviewView {
     }
 
     public List<RawString> clientImpacts() {
-        return review.document().clientImpacts().stream().map(PlanStepRow::toHtml).toList();
+        return review.document().clientImpacts().stream()
+                .map(PlanStepRow::toHtml)
+                .toList();
     }
 
     public List<RawString> residualRisks() {
-        return review.document().residualRisks().stream().map(PlanStepRow::toHtml).toList();
+        return review.document().residualRisks().stream()
+                .map(PlanStepRow::toHtml)
+                .toList();
     }
 
     public List<StepChange> changes() {
@@ -157,7 +162,9 @@ final class ReviewView {
                 .map(change -> new StepChange(
                         change.kind().name().toLowerCase(Locale.ROOT),
                         change.id() + " " + change.title(),
-                        change.fields().stream().map(ReviewView::describeFieldChange).toList()))
+                        change.fields().stream()
+                                .map(ReviewView::describeFieldChange)
+                                .toList()))
                 .toList();
     }
 

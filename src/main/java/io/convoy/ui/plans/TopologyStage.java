@@ -11,8 +11,9 @@ record TopologyStage(String title, List<StageDatacenter> datacenters) {
     record StageDatacenter(Overview.Site site, boolean created) {}
 
     static List<TopologyStage> of(Overview overview) {
-        List<StageDatacenter> before =
-                overview.before().stream().map(site -> new StageDatacenter(site, false)).toList();
+        List<StageDatacenter> before = overview.before().stream()
+                .map(site -> new StageDatacenter(site, false))
+                .toList();
         List<StageDatacenter> after = overview.after().stream()
                 .map(site -> new StageDatacenter(site, !overview.before().contains(site)))
                 .toList();

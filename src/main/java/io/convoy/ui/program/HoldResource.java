@@ -2,8 +2,8 @@ package io.convoy.ui.program;
 
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.RequiresPermission;
-import io.convoy.identity.roles.Permission;
 import io.convoy.base.Plurals;
+import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.wave.service.HoldService;
@@ -40,9 +40,10 @@ class HoldResource {
     @RequiresPermission(Permission.MOVE_STOP)
     @Operation(hidden = true)
     public Response setHold(@PathParam("scope") String scope, @FormParam("reason") @Nullable String reason) {
-        HoldService.ActiveHold activeHold =
-                holds.setHold(HoldScope.parse(scope), PageSupport.requireReason(reason), Optional.empty(), false, caller.actor());
-        return pages.redirectWithMessage("/ui/program", "Held: " + Plurals.format(activeHold.clusterCount(), "cluster"));
+        HoldService.ActiveHold activeHold = holds.setHold(
+                HoldScope.parse(scope), PageSupport.requireReason(reason), Optional.empty(), false, caller.actor());
+        return pages.redirectWithMessage(
+                "/ui/program", "Held: " + Plurals.format(activeHold.clusterCount(), "cluster"));
     }
 
     @POST

@@ -26,7 +26,8 @@ record LimitRow(LimitUse use, String bars, long fullHours) {
      * values.
      */
     static List<LimitRow> of(List<LimitUse> limits, List<LimitSample> weekSamples, Instant now) {
-        Map<String, List<LimitSample>> samples = weekSamples.stream().collect(Collectors.groupingBy(LimitSample::limit));
+        Map<String, List<LimitSample>> samples =
+                weekSamples.stream().collect(Collectors.groupingBy(LimitSample::limit));
         return limits.stream()
                 .sorted(Comparator.comparing(use -> !use.isReached()))
                 .limit(MAX_ROWS)
@@ -38,11 +39,14 @@ record LimitRow(LimitUse use, String bars, long fullHours) {
         return new LimitRow(
                 use,
                 weekSamples.stream().map(sample -> barPath(sample, now)).collect(Collectors.joining()),
-                weekSamples.stream().filter(sample -> sample.used() >= sample.most()).count());
+                weekSamples.stream()
+                        .filter(sample -> sample.used() >= sample.most())
+                        .count());
     }
 
     private static String barPath(LimitSample sample, Instant now) {
-        long x = Duration.between(now.minus(TrendStore.RETENTION), sample.hour()).toHours();
+        long x =
+                Duration.between(now.minus(TrendStore.RETENTION), sample.hour()).toHours();
         return "M" + x + " " + HEIGHT + "v-" + (HEIGHT * sample.used() / Math.max(sample.used(), sample.most()));
     }
 }

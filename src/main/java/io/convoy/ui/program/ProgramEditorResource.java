@@ -5,16 +5,16 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.form.ProgramProblemLocator;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.simulation.forecast.LimitCost;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.service.ProgramChange;
-import io.convoy.wave.service.ProgramVersions;
 import io.convoy.wave.service.ProgramService;
+import io.convoy.wave.service.ProgramVersions;
 import io.convoy.wave.timeline.Trial;
 import io.convoy.wave.timeline.WhatIfService;
 import io.quarkus.qute.CheckedTemplate;
@@ -52,7 +52,12 @@ class ProgramEditorResource {
     private final WhatIfService whatIfService;
     private final CallerIdentity caller;
 
-    ProgramEditorResource(PageSupport pages, ProgramService programs, ProgramVersions versions, WhatIfService whatIfService, CallerIdentity caller) {
+    ProgramEditorResource(
+            PageSupport pages,
+            ProgramService programs,
+            ProgramVersions versions,
+            WhatIfService whatIfService,
+            CallerIdentity caller) {
         this.pages = pages;
         this.programs = programs;
         this.versions = versions;
@@ -111,7 +116,8 @@ class ProgramEditorResource {
     @Operation(hidden = true)
     public Response previewFieldChanges(@Nullable MultivaluedMap<String, String> formValues) {
         return showEditor(ProgramField.listEditable(programs.readProgram().program()).stream()
-                .flatMap(field -> field.toChange(formValues == null ? null : formValues.getFirst(field.path())).stream())
+                .flatMap(
+                        field -> field.toChange(formValues == null ? null : formValues.getFirst(field.path())).stream())
                 .collect(Collectors.joining(";")));
     }
 
@@ -124,7 +130,9 @@ class ProgramEditorResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
     public TemplateInstance showCosts() {
-        return new CostsPage(pages.createView(Section.PROGRAM, "What each limit costs").withoutLiveUpdates(), whatIfService.estimateRuleCosts());
+        return new CostsPage(
+                pages.createView(Section.PROGRAM, "What each limit costs").withoutLiveUpdates(),
+                whatIfService.estimateRuleCosts());
     }
 
     @POST
@@ -152,9 +160,13 @@ class ProgramEditorResource {
                     draft.document(),
                     () -> programs.replaceProgram(
                             new ProgramChange(
-                                    ProgramSerializer.parse(draft.document()), Optional.of(version), false, draft.comment()),
+                                    ProgramSerializer.parse(draft.document()),
+                                    Optional.of(version),
+                                    false,
+                                    draft.comment()),
                             caller.actor()));
-            return pages.redirectWithMessage("/ui/program", "The program was changed: this is version " + saved.version());
+            return pages.redirectWithMessage(
+                    "/ui/program", "The program was changed: this is version " + saved.version());
         } catch (Refusal refusal) {
             return renderRejection(draft, refusal);
         }

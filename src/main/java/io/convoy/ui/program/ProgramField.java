@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 record ProgramField(String path, String label, String value) {
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Set<String> EDITABLE_TEXT_KEYS = Set.of("order", "soak", "clusterSoak", "notBefore", "from", "to", "lasts");
+    private static final Set<String> EDITABLE_TEXT_KEYS =
+            Set.of("order", "soak", "clusterSoak", "notBefore", "from", "to", "lasts");
     private static final int MAX_FIELDS = 150;
 
     static List<ProgramField> listEditable(Program program) {
@@ -38,8 +39,8 @@ record ProgramField(String path, String label, String value) {
         if (node.isArray()) {
             return IntStream.range(0, node.size())
                     .boxed()
-                    .flatMap(index ->
-                            collectFields(node.get(index), path + index + ".", label + itemLabel(node.get(index), index) + " › "));
+                    .flatMap(index -> collectFields(
+                            node.get(index), path + index + ".", label + itemLabel(node.get(index), index) + " › "));
         }
         return node.properties().stream().flatMap(field -> toFields(field.getKey(), field.getValue(), path, label));
     }

@@ -7,8 +7,8 @@ import io.convoy.chart.GanttChart;
 import io.convoy.chart.GanttView;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.service.ProgramProgress;
 import io.convoy.wave.timeline.Timeline;
@@ -44,7 +44,12 @@ class ProgramResource {
     private final TrendStore trendStore;
     private final CallerPermissions permissions;
 
-    ProgramResource(PageSupport pages, VisibleTimeline timelines, ProgramProgress progress, TrendStore trendStore, CallerPermissions permissions) {
+    ProgramResource(
+            PageSupport pages,
+            VisibleTimeline timelines,
+            ProgramProgress progress,
+            TrendStore trendStore,
+            CallerPermissions permissions) {
         this.pages = pages;
         this.timelines = timelines;
         this.progress = progress;
@@ -86,7 +91,10 @@ class ProgramResource {
         Timeline timeline = timelines.loadTimeline(visibleRange);
         Predicate<String> isExpanded = expandedWaves(timeline, open == null ? List.of() : open);
         GanttView ganttView = new GanttView(
-                selectedZoom == Zoom.ALL ? timeline.fullRange() : visibleRange, page.zone(), isExpanded, name -> "/ui/clusters/" + name);
+                selectedZoom == Zoom.ALL ? timeline.fullRange() : visibleRange,
+                page.zone(),
+                isExpanded,
+                name -> "/ui/clusters/" + name);
         return new ProgramPage(
                 page,
                 List.of(Zoom.values()),
@@ -97,7 +105,9 @@ class ProgramResource {
                 timeline.waves().stream()
                         .map(wave -> new WaveTableRow(wave, isExpanded.test(wave.name())))
                         .toList(),
-                permissions.canSeeAllClusters() ? LimitRow.of(progress.listLimitUsage(), trendStore.listLimitSamples(), page.now()) : List.of(),
+                permissions.canSeeAllClusters()
+                        ? LimitRow.of(progress.listLimitUsage(), trendStore.listLimitSamples(), page.now())
+                        : List.of(),
                 timeline.holds().stream()
                         .map(hold -> new HoldRow(hold.scope().value(), GanttChart.describeHold(hold, page.zone())))
                         .toList());

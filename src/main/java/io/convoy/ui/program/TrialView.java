@@ -72,7 +72,10 @@ record TrialView(Trial trial) {
     }
 
     public List<EndShiftRow> clusters() {
-        return trial.clusters().stream().limit(MAX_CLUSTERS_SHOWN).map(EndShiftRow::new).toList();
+        return trial.clusters().stream()
+                .limit(MAX_CLUSTERS_SHOWN)
+                .map(EndShiftRow::new)
+                .toList();
     }
 
     public long sooner() {

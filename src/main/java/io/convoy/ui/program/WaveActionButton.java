@@ -1,7 +1,7 @@
 package io.convoy.ui.program;
 
-import io.convoy.identity.roles.Permission;
 import io.convoy.base.Plurals;
+import io.convoy.identity.roles.Permission;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Progress;
 import java.util.List;

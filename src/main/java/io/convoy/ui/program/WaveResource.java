@@ -1,14 +1,14 @@
 package io.convoy.ui.program;
 
 import io.convoy.api.http.RequiresPermission;
-import io.convoy.api.program.VisibleTimeline;
 import io.convoy.api.program.CallerWaveCommands;
+import io.convoy.api.program.VisibleTimeline;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
 import io.convoy.ui.page.ConsoleUrl;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.timeline.Timeline;
 import io.quarkus.qute.CheckedTemplate;
@@ -51,7 +51,10 @@ class WaveResource {
     @Operation(hidden = true)
     public TemplateInstance showWave(@PathParam("name") String name) {
         PageView page = pages.createView(Section.PROGRAM, "Wave " + name);
-        Timeline.Wave wave = timelines.loadTimeline(new Span(page.now(), page.now().plusSeconds(1))).waves().stream()
+        Timeline.Wave wave = timelines
+                .loadTimeline(new Span(page.now(), page.now().plusSeconds(1)))
+                .waves()
+                .stream()
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow(

@@ -84,7 +84,10 @@ record WaveTableRow(Wave wave, boolean open) {
 
     public List<ClusterTableRow> clusters() {
         return open
-                ? wave.clusters().stream().limit(MAX_CLUSTERS_LISTED).map(ClusterTableRow::new).toList()
+                ? wave.clusters().stream()
+                        .limit(MAX_CLUSTERS_LISTED)
+                        .map(ClusterTableRow::new)
+                        .toList()
                 : List.of();
     }
 }

@@ -2,13 +2,13 @@ package io.convoy.ui.proof;
 
 import io.convoy.api.audit.AuditSearch;
 import io.convoy.api.http.RequiresPermission;
+import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -58,12 +58,14 @@ class AuditResource {
 
     /** The template that shows one entry and the entries that resulted from it. */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record ConsequencesPage(PageView page, AuditTableRow first, List<AuditTableRow> entries) implements TemplateInstance {}
+    record ConsequencesPage(PageView page, AuditTableRow first, List<AuditTableRow> entries)
+            implements TemplateInstance {}
 
     @GET
     @RequiresPermission(Permission.AUDIT_READ)
     @Operation(hidden = true)
-    public TemplateInstance searchEntries(@BeanParam AuditSearch search, @QueryParam("before") @Nullable String before) {
+    public TemplateInstance searchEntries(
+            @BeanParam AuditSearch search, @QueryParam("before") @Nullable String before) {
         PageView page = pages.createView(Section.AUDIT, "Audit");
         long beforeSequence = before != null && before.matches("\\d{1,18}") ? Long.parseLong(before) : Long.MAX_VALUE;
         List<AuditEntry> matches = audit.searchEntries(search.toQuery(), beforeSequence, PAGE_SIZE);

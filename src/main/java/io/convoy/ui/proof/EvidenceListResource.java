@@ -5,8 +5,8 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -61,7 +61,8 @@ class EvidenceListResource {
      * @param all the number of matches, including those not shown
      */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record EvidenceListPage(PageView page, String text, List<EvidenceRow> clusters, int all) implements TemplateInstance {}
+    record EvidenceListPage(PageView page, String text, List<EvidenceRow> clusters, int all)
+            implements TemplateInstance {}
 
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)

@@ -25,7 +25,8 @@ class ExternalActivityLoader {
     private final SchemaPermits permits;
     private final DeliveryStore deliveries;
 
-    ExternalActivityLoader(LatencyStore latencyStore, ReportedDrift reportedDrift, SchemaPermits permits, DeliveryStore deliveries) {
+    ExternalActivityLoader(
+            LatencyStore latencyStore, ReportedDrift reportedDrift, SchemaPermits permits, DeliveryStore deliveries) {
         this.latencyStore = latencyStore;
         this.reportedDrift = reportedDrift;
         this.permits = permits;
@@ -37,7 +38,8 @@ class ExternalActivityLoader {
      *
      * @param deliveries the most recent webhook deliveries
      */
-    record ExternalActivity(List<ReportedDrift.ToldChange> drift, List<Permit> permits, List<WebhookDeliveryRow> deliveries) {}
+    record ExternalActivity(
+            List<ReportedDrift.ToldChange> drift, List<Permit> permits, List<WebhookDeliveryRow> deliveries) {}
 
     /** One webhook delivery. The response text is omitted, because only administrators may read it. */
     record WebhookDeliveryRow(Instant at, String type, String receiver, String verdict) {

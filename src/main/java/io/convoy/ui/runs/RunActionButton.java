@@ -1,12 +1,12 @@
 package io.convoy.ui.runs;
 
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport;
-import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.identity.roles.Permission;
-import io.convoy.base.Plurals;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
 import java.time.Duration;
@@ -25,7 +25,12 @@ import java.util.stream.Stream;
  * @param steps the steps that a rollback would undo, in that order; empty for other actions
  */
 record RunActionButton(
-        String word, String title, Permission permission, boolean dangerous, List<String> consequences, List<String> steps) {
+        String word,
+        String title,
+        Permission permission,
+        boolean dangerous,
+        List<String> consequences,
+        List<String> steps) {
 
     private static final int MAX_STEPS_SHOWN = 30;
 
@@ -35,7 +40,11 @@ record RunActionButton(
             return List.of();
         }
         String cluster = report.run().cluster().value();
-        return Stream.of(pauseButton(cluster, state), resumeButton(cluster, state), retryButton(cluster, state), rollbackButton(cluster, report, state))
+        return Stream.of(
+                        pauseButton(cluster, state),
+                        resumeButton(cluster, state),
+                        retryButton(cluster, state),
+                        rollbackButton(cluster, report, state))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -91,7 +100,8 @@ record RunActionButton(
                 .filter(step -> step.undo().step().isPresent())
                 .toList());
         Collections.reverse(stepsToUndo);
-        Duration expectedDuration = stepsToUndo.stream().map(PlannedStep::expected).reduce(Duration.ZERO, Duration::plus);
+        Duration expectedDuration =
+                stepsToUndo.stream().map(PlannedStep::expected).reduce(Duration.ZERO, Duration::plus);
         return Optional.of(new RunActionButton(
                 "rollback",
                 "Roll back " + cluster,
@@ -101,6 +111,9 @@ record RunActionButton(
                         "Undoes " + Plurals.format(stepsToUndo.size(), "step") + ", the last one first; about "
                                 + DurationText.format(expectedDuration) + " if undoing takes as long as doing.",
                         "Clients keep working on the old nodes."),
-                stepsToUndo.stream().limit(MAX_STEPS_SHOWN).map(PlannedStep::title).toList()));
+                stepsToUndo.stream()
+                        .limit(MAX_STEPS_SHOWN)
+                        .map(PlannedStep::title)
+                        .toList()));
     }
 }

@@ -6,8 +6,8 @@ import io.convoy.api.inventory.RunStateNames;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -48,9 +48,13 @@ class RunListResource {
     public TemplateInstance showRuns(
             @QueryParam("state") @Nullable String state, @QueryParam("page") @Nullable String number) {
         PageView page = pages.createView(Section.RUNS, "Runs");
-        List<Run> visibleRuns =
-                runs.listAll().stream().filter(run -> permissions.canSeeCluster(run.cluster())).toList();
-        String stateFilter = state == null || state.isBlank() ? "" : Objects.requireNonNullElse(RunStateNames.parse(state), "");
-        return new RunListPage(page, new RunListView(visibleRuns, stateFilter, PageSupport.parsePageNumber(number), pages.currentUrl()));
+        List<Run> visibleRuns = runs.listAll().stream()
+                .filter(run -> permissions.canSeeCluster(run.cluster()))
+                .toList();
+        String stateFilter =
+                state == null || state.isBlank() ? "" : Objects.requireNonNullElse(RunStateNames.parse(state), "");
+        return new RunListPage(
+                page,
+                new RunListView(visibleRuns, stateFilter, PageSupport.parsePageNumber(number), pages.currentUrl()));
     }
 }

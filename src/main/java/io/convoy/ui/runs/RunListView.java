@@ -62,7 +62,9 @@ record RunListView(List<Run> all, String state, int number, ConsoleUrl address) 
 
     /** Returns the URL of the previous page, or an empty string on the first page. */
     public String previous() {
-        return number > 1 ? address.withParameter("page", String.valueOf(number - 1)).toString() : "";
+        return number > 1
+                ? address.withParameter("page", String.valueOf(number - 1)).toString()
+                : "";
     }
 
     /** Returns the URL of the next page, or an empty string on the last page. */

@@ -27,13 +27,16 @@ record RunOverrideOptions(
         List<StepObjection> waivable,
         List<Leftover> leftovers) {
 
-    static RunOverrideOptions of(RunReport report, Optional<RunOverrides.OverrideRequirement> requirement, List<Leftover> leftovers) {
+    static RunOverrideOptions of(
+            RunReport report, Optional<RunOverrides.OverrideRequirement> requirement, List<Leftover> leftovers) {
         RunState state = report.run().state();
-        Optional<RunReport.StepReport> currentStep =
-                state instanceof RunState.Active activeState ? Optional.of(report.steps().get(activeState.step())) : Optional.empty();
+        Optional<RunReport.StepReport> currentStep = state instanceof RunState.Active activeState
+                ? Optional.of(report.steps().get(activeState.step()))
+                : Optional.empty();
         return new RunOverrideOptions(
                 !state.isFinal(),
-                currentStep.filter(step -> requirement.isPresent())
+                currentStep
+                        .filter(step -> requirement.isPresent())
                         .map(step -> step.planned().id().value())
                         .orElse(null),
                 requirement.map(RunOverrides.OverrideRequirement::losses).orElse(List.of()),

@@ -48,7 +48,8 @@ record RunPageView(
                 reason,
                 currentStep.map(step -> new RunStepRow(StepView.of(step, now))).orElse(null),
                 currentStep.flatMap(step -> findQuestion(report.run(), step)).orElse(null),
-                currentStep.flatMap(step -> step.findRequest(report.run().state()))
+                currentStep
+                        .flatMap(step -> step.findRequest(report.run().state()))
                         .map(OperatorRequest::instructions)
                         .orElse(List.of()),
                 phases,
@@ -74,7 +75,8 @@ record RunPageView(
     }
 
     private static Optional<GateQuestion> findQuestion(Run run, StepReport currentStep) {
-        if (currentStep.findRequest(run.state())
+        if (currentStep
+                .findRequest(run.state())
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
                 .filter(request -> !currentStep.planned().apply().waitsForOperator())
                 .isPresent()) {
@@ -91,7 +93,9 @@ record RunPageView(
                 .map(gateStep -> new GateQuestion(
                         currentStep.planned().id().value(),
                         currentStep.planned().title(),
-                        isRollingBack ? currentStep.planned().undo().why() : currentStep.planned().why()));
+                        isRollingBack
+                                ? currentStep.planned().undo().why()
+                                : currentStep.planned().why()));
     }
 
     public StateStyle style() {

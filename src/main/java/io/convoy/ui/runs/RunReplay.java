@@ -4,8 +4,8 @@ import io.convoy.api.runs.StepView;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.ui.page.StateStyle;
 import java.time.Instant;
@@ -49,27 +49,33 @@ record RunReplay(int number, int events, List<PhaseView> phases, List<ReplayEven
                 .toList();
         int number = Math.min(eventNumber, allEvents.size());
         Map<StepId, StepStatus> statusByStep = new HashMap<>();
-        allEvents.subList(0, number).forEach(event -> statusByStep.put(event.step().id(), event.status()));
+        allEvents
+                .subList(0, number)
+                .forEach(event -> statusByStep.put(event.step().id(), event.status()));
         List<ReplayEvent> latest = new ArrayList<>(allEvents.subList(Math.max(0, number - MAX_EVENTS_LISTED), number));
         Collections.reverse(latest);
         return new RunReplay(
                 number,
                 allEvents.size(),
-                PhaseView.groupByPhase(
-                        steps.stream().map(step -> toStepView(step.planned(), statusByStep)).toList()),
+                PhaseView.groupByPhase(steps.stream()
+                        .map(step -> toStepView(step.planned(), statusByStep))
+                        .toList()),
                 latest);
     }
 
     private static StepView toStepView(PlannedStep step, Map<StepId, StepStatus> statusByStep) {
         return StepView.of(
-                new StepReport(step, statusByStep.getOrDefault(step.id(), StepStatus.PENDING), List.of()), Instant.EPOCH);
+                new StepReport(step, statusByStep.getOrDefault(step.id(), StepStatus.PENDING), List.of()),
+                Instant.EPOCH);
     }
 
     private static List<ReplayEvent> toEvents(PlannedStep step, Attempt attempt) {
         boolean isUndo = attempt.direction() == RunState.Direction.BACK;
-        ReplayEvent startEvent = new ReplayEvent(attempt.startedAt(), step, isUndo ? StepStatus.UNDOING : StepStatus.UNDER_WAY, List.of());
+        ReplayEvent startEvent = new ReplayEvent(
+                attempt.startedAt(), step, isUndo ? StepStatus.UNDOING : StepStatus.UNDER_WAY, List.of());
         StepStatus successStatus = isUndo ? StepStatus.UNDONE : StepStatus.DONE;
-        StepStatus endStatus = attempt.result().equals(Optional.of(Attempt.Result.DONE)) ? successStatus : StepStatus.FAILED;
+        StepStatus endStatus =
+                attempt.result().equals(Optional.of(Attempt.Result.DONE)) ? successStatus : StepStatus.FAILED;
         return attempt.endedAt()
                 .map(at -> List.of(startEvent, new ReplayEvent(at, step, endStatus, attempt.notes())))
                 .orElse(List.of(startEvent));

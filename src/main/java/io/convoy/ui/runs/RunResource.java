@@ -11,8 +11,8 @@ import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -66,7 +66,11 @@ class RunResource {
      */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record RunPage(
-            PageView page, RunPageView view, @Nullable ClientLatencyView clients, ExternalActivityLoader.ExternalActivity activity, RunOverrideOptions overrideOptions)
+            PageView page,
+            RunPageView view,
+            @Nullable ClientLatencyView clients,
+            ExternalActivityLoader.ExternalActivity activity,
+            RunOverrideOptions overrideOptions)
             implements TemplateInstance {}
 
     @GET
@@ -84,7 +88,8 @@ class RunResource {
                 RunPageView.of(report, reason, phaseNumber, page.now()),
                 activityLoader.loadClientLatency(report.run(), page.zone()).orElse(null),
                 activityLoader.loadActivity(report.run()),
-                RunOverrideOptions.of(report, overrides.findRequirement(report.run()), abandonment.listLeftovers(report.run())));
+                RunOverrideOptions.of(
+                        report, overrides.findRequirement(report.run()), abandonment.listLeftovers(report.run())));
     }
 
     /** The template that shows the run's state after one of its events. */
@@ -98,7 +103,8 @@ class RunResource {
     public TemplateInstance showReplay(@PathParam("id") String id, @QueryParam("event") @Nullable String event) {
         RunReport report = runs.createReport(RunId.parse(id));
         return new ReplayPage(
-                pages.createView(Section.RUNS, "Replay of " + report.run().cluster()).withoutLiveUpdates(),
+                pages.createView(Section.RUNS, "Replay of " + report.run().cluster())
+                        .withoutLiveUpdates(),
                 report.run(),
                 RunReplay.of(report.steps(), PageSupport.parsePageNumber(event)));
     }
@@ -147,7 +153,8 @@ class RunResource {
             @PathParam("id") String id,
             @FormParam("step") @Nullable String step,
             @FormParam("reason") @Nullable String reason) {
-        commands.confirmStep(RunId.parse(id), StepId.parse(step == null ? "" : step), PageSupport.requireReason(reason));
+        commands.confirmStep(
+                RunId.parse(id), StepId.parse(step == null ? "" : step), PageSupport.requireReason(reason));
         return redirectToRun(id, "Your answer was recorded");
     }
 

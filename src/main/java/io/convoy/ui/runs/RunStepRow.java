@@ -55,18 +55,22 @@ record RunStepRow(StepView step) {
     public @Nullable Duration remainingTime() {
         double fractionDone =
                 step.progress().map(progress -> progress.fraction().orElse(0)).orElse(0.0);
-        return fractionDone < MIN_FRACTION_FOR_ESTIMATE ? null : Duration.ofSeconds(Math.round(step.seconds() * (1 - fractionDone) / fractionDone));
+        return fractionDone < MIN_FRACTION_FOR_ESTIMATE
+                ? null
+                : Duration.ofSeconds(Math.round(step.seconds() * (1 - fractionDone) / fractionDone));
     }
 
     /** Returns the progress of each node. */
     public List<NodeProgressRow> parts() {
         return step.progress()
-                .map(progress -> progress.parts().stream().map(NodeProgressRow::of).toList())
+                .map(progress ->
+                        progress.parts().stream().map(NodeProgressRow::of).toList())
                 .orElse(List.of());
     }
 
     /** The progress of one node. {@code percent} is null if it is not measured. */
-    record NodeProgressRow(String name, String detail, @Nullable Long percent) {
+    record NodeProgressRow(
+            String name, String detail, @Nullable Long percent) {
         static NodeProgressRow of(Progress.Part part) {
             return new NodeProgressRow(
                     part.name(),

@@ -1,8 +1,8 @@
 package io.convoy.ui.session;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.ConsoleSessions;
+import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenHolders;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;

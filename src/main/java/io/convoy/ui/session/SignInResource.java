@@ -61,7 +61,8 @@ class SignInResource {
             @FormParam("next") @Nullable String next,
             @Context UriInfo uri) {
         Optional<String> sessionKey = sessions.signIn(token == null ? "" : token.strip(), caller.address());
-        return sessionKey.map(openedKey -> Response.seeOther(URI.create(safeRedirectPath(next)))
+        return sessionKey
+                .map(openedKey -> Response.seeOther(URI.create(safeRedirectPath(next)))
                         .cookie(sessionCookie(openedKey, (int) ConsoleSessions.LIFETIME.toSeconds(), uri))
                         .build())
                 .orElseGet(() -> Response.status(Response.Status.UNAUTHORIZED)

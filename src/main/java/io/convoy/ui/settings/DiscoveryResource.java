@@ -33,7 +33,8 @@ class DiscoveryResource {
         Map<String, String> connectionOptions =
                 credentials == null || credentials.isBlank() ? Map.of() : Map.of("credentials", credentials.strip());
         return Response.ok(
-                        InventoryExport.toYaml(discoveries.discoverFleet(address == null ? "" : address.strip(), connectionOptions)),
+                        InventoryExport.toYaml(
+                                discoveries.discoverFleet(address == null ? "" : address.strip(), connectionOptions)),
                         "application/yaml")
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"discovered.yaml\"")
                 .build();

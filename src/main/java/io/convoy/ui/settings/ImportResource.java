@@ -4,12 +4,12 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.CallerImports;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.store.ImportResult;
 import io.convoy.inventory.store.RemovalPolicy;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -85,7 +85,9 @@ class ImportResource {
             @FormParam("fleet") @Nullable String fleet) {
         String fileName = name == null ? "" : name;
         ImportResult result = imports.runImport(
-                toSources(new SourceFile(fileName, decodeContent(content))), optionalFleetName(fleet == null ? "" : fleet), RemovalPolicy.NONE);
+                toSources(new SourceFile(fileName, decodeContent(content))),
+                optionalFleetName(fleet == null ? "" : fleet),
+                RemovalPolicy.NONE);
         return pages.redirectWithMessage(
                 "/ui/settings#import",
                 "Imported " + fileName + ": " + result.added().size() + " clusters are new, "

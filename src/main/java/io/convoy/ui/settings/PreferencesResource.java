@@ -2,8 +2,8 @@ package io.convoy.ui.settings;
 
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.DisplayPreferences;
+import io.convoy.ui.page.PageSupport;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
@@ -26,9 +26,12 @@ class PreferencesResource {
     @POST
     @RequiresPermission(value = Permission.ME_READ, anywhere = true)
     @Operation(hidden = true)
-    public Response savePreferences(@FormParam("zone") @Nullable String zone, @FormParam("theme") @Nullable String theme) {
-        DisplayPreferences preferences = DisplayPreferences.fromForm(zone == null ? "" : zone, theme == null ? "" : theme);
-        return Response.fromResponse(pages.redirectWithMessage("/ui/settings#preferences", "Times are shown in " + preferences.zone()))
+    public Response savePreferences(
+            @FormParam("zone") @Nullable String zone, @FormParam("theme") @Nullable String theme) {
+        DisplayPreferences preferences =
+                DisplayPreferences.fromForm(zone == null ? "" : zone, theme == null ? "" : theme);
+        return Response.fromResponse(pages.redirectWithMessage(
+                        "/ui/settings#preferences", "Times are shown in " + preferences.zone()))
                 .cookie(preferences.toCookies())
                 .build();
     }

@@ -5,13 +5,13 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
-import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.Role;
 import io.convoy.identity.tokens.Token;
 import io.convoy.identity.tokens.TokenService;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -108,7 +108,9 @@ class SettingsResource {
             throw Refusal.invalidAt("/after", "'" + afterText + "' is not the number of an audit entry");
         }
         Optional<Long> afterSequence = afterText.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(afterText));
-        SubscriberReport report = subscribers.redeliverEvents(receiver == null ? "" : receiver, afterSequence, caller.actor());
-        return pages.redirectWithMessage("/ui/settings#subscribers", report.receiver() + " receives the events again now");
+        SubscriberReport report =
+                subscribers.redeliverEvents(receiver == null ? "" : receiver, afterSequence, caller.actor());
+        return pages.redirectWithMessage(
+                "/ui/settings#subscribers", report.receiver() + " receives the events again now");
     }
 }

@@ -44,14 +44,17 @@ record ActionItemRow(AgendaBody.Item item) {
         }
         String waveUrl =
                 item.wave().map(name -> "/ui/waves/" + ConsoleUrl.encode(name)).orElse("/ui/program");
-        String clusterUrl = item.count() == 1 ? "/ui/clusters/" + item.clusters().get(0) : "";
+        String clusterUrl =
+                item.count() == 1 ? "/ui/clusters/" + item.clusters().get(0) : "";
         return switch (item.kind()) {
             case "WAVE", "RESUME" -> waveUrl;
             case "HOLD" -> "/ui/program#holds";
             case "WEBHOOK" -> "/ui/settings#subscribers";
             case "REVIEW" -> clusterUrl.isEmpty() ? "/ui/plans" : clusterUrl + "/plans/latest";
             case "PLAN" ->
-                ConsoleUrl.of("/ui/clusters").withParameter("wave", item.wave().orElse("")).toString();
+                ConsoleUrl.of("/ui/clusters")
+                        .withParameter("wave", item.wave().orElse(""))
+                        .toString();
             default -> clusterUrl.isEmpty() ? waveUrl : clusterUrl;
         };
     }

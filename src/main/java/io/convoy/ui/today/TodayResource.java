@@ -5,8 +5,8 @@ import io.convoy.api.program.AgendaBody;
 import io.convoy.api.program.VisibleActionItems;
 import io.convoy.api.program.VisibleTimeline;
 import io.convoy.identity.roles.Permission;
-import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.PageSupport;
+import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import io.convoy.wave.timeline.TrendStore;
@@ -70,7 +70,9 @@ class TodayResource {
                 currentItems.standings(),
                 end.likely().orElse(null),
                 end.latest().orElse(null),
-                end.likely().flatMap(likely -> ForecastShift.of(likely, trendStore.listEndSamples())).orElse(null),
+                end.likely()
+                        .flatMap(likely -> ForecastShift.of(likely, trendStore.listEndSamples()))
+                        .orElse(null),
                 currentItems.items().stream().map(ActionItemRow::new).toList());
     }
 }

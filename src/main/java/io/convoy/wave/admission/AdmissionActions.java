@@ -47,7 +47,8 @@ class AdmissionActions {
 
     void startRun(ProgramMember member) {
         Approval approval = plans.findApproval(member.cluster()).orElseThrow();
-        Run run = runs.start(member.cluster(), member.wave().name(), approval.revision(), approval.digest(), Actor.CONVOY);
+        Run run = runs.start(
+                member.cluster(), member.wave().name(), approval.revision(), approval.digest(), Actor.CONVOY);
         audit.record(Actor.CONVOY, "run.admitted", member.cluster().value(), auditDetails(member, run, approval));
     }
 

@@ -3,11 +3,11 @@ package io.convoy.wave.admission;
 import io.convoy.base.ClusterName;
 import io.convoy.database.DatabaseFailure;
 import io.convoy.execution.triggers.AdmissionDue;
-import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.ClusterAdmission;
+import io.convoy.program.decide.FailureThresholds;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
-import io.convoy.program.decide.FailureThresholds;
 import io.convoy.program.model.ProgramMember;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.scheduler.Scheduled;
@@ -45,7 +45,12 @@ class AdmissionCycle {
     private final ApprovedPlans plans;
     private final Clock clock;
 
-    AdmissionCycle(RosterCache rosterCache, SituationReader situationReader, AdmissionActions admissionActions, ApprovedPlans plans, Clock clock) {
+    AdmissionCycle(
+            RosterCache rosterCache,
+            SituationReader situationReader,
+            AdmissionActions admissionActions,
+            ApprovedPlans plans,
+            Clock clock) {
         this.rosterCache = rosterCache;
         this.situationReader = situationReader;
         this.admissionActions = admissionActions;

@@ -45,7 +45,8 @@ public class DurationCalibrator {
     public DurationCalibration current() {
         if (!clock.instant().isBefore(cached.expiresAt()) && refreshLock.tryLock()) {
             try {
-                cached = new CachedCalibration(computeCalibration(), clock.instant().plus(CACHE_TTL));
+                cached = new CachedCalibration(
+                        computeCalibration(), clock.instant().plus(CACHE_TTL));
             } finally {
                 refreshLock.unlock();
             }
@@ -54,9 +55,10 @@ public class DurationCalibrator {
     }
 
     private DurationCalibration computeCalibration() {
-        List<StepReport> steps = QuarkusTransaction.requiringNew().call(() -> runs.listSucceeded(SAMPLE_RUN_COUNT)).stream()
-                .flatMap(this::readSteps)
-                .toList();
+        List<StepReport> steps =
+                QuarkusTransaction.requiringNew().call(() -> runs.listSucceeded(SAMPLE_RUN_COUNT)).stream()
+                        .flatMap(this::readSteps)
+                        .toList();
         return DurationCalibration.fromObservedRatios(
                 steps.stream().flatMap(DurationCalibrator::durationRatios).toList(),
                 steps.stream()

@@ -8,8 +8,8 @@ import io.convoy.program.decide.NextStep;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.StepAdmission;
 import io.convoy.program.decide.WithholdReason;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.wave.store.HoldStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,7 +30,12 @@ class ProgramStartPermission implements StartPermission {
     private final AdmissionLocks admissionLocks;
     private final DurationCalibrator calibrator;
 
-    ProgramStartPermission(HoldStore holds, RosterCache rosterCache, SituationReader situationReader, AdmissionLocks admissionLocks, DurationCalibrator calibrator) {
+    ProgramStartPermission(
+            HoldStore holds,
+            RosterCache rosterCache,
+            SituationReader situationReader,
+            AdmissionLocks admissionLocks,
+            DurationCalibrator calibrator) {
         this.holds = holds;
         this.rosterCache = rosterCache;
         this.situationReader = situationReader;
@@ -41,13 +46,15 @@ class ProgramStartPermission implements StartPermission {
     @Override
     public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
         ProgramRoster roster = rosterCache.current();
-        ProgramMember member = roster.findMember(run.cluster()).orElseGet(() -> memberOutsideProgram(run, roster.program()));
+        ProgramMember member =
+                roster.findMember(run.cluster()).orElseGet(() -> memberOutsideProgram(run, roster.program()));
         return StepAdmission.findWithholdReason(member, holds.listHolds(), toNextStep(upcomingStep), now)
                 .or(() -> checkPointOfNoReturnLimit(roster, member, upcomingStep))
                 .map(WithholdReason::description);
     }
 
-    private Optional<WithholdReason> checkPointOfNoReturnLimit(ProgramRoster roster, ProgramMember member, UpcomingStep upcomingStep) {
+    private Optional<WithholdReason> checkPointOfNoReturnLimit(
+            ProgramRoster roster, ProgramMember member, UpcomingStep upcomingStep) {
         if (!upcomingStep.passesPointOfNoReturn()
                 || upcomingStep.begun()
                 || roster.findMember(member.cluster()).isEmpty()) {
@@ -63,7 +70,11 @@ class ProgramStartPermission implements StartPermission {
     }
 
     private static NextStep toNextStep(UpcomingStep upcomingStep) {
-        return new NextStep(upcomingStep.planned().apply().canBeInterrupted(), upcomingStep.begun(), upcomingStep.longest(), upcomingStep.isWayBack());
+        return new NextStep(
+                upcomingStep.planned().apply().canBeInterrupted(),
+                upcomingStep.begun(),
+                upcomingStep.longest(),
+                upcomingStep.isWayBack());
     }
 
     /**

@@ -5,8 +5,8 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.SchedulingSubject;
 import io.convoy.wave.store.ProgramStore;
@@ -59,23 +59,30 @@ public class RosterCache {
 
     /** Builds the roster that the given program would have with the current inventory. */
     public ProgramRoster buildRoster(Program program) {
-        return ProgramRoster.of(program, toSubjects(migratedClusters.asPlanned(inventory.listClusters()), program.durationModelOrDefault()));
+        return ProgramRoster.of(
+                program,
+                toSubjects(migratedClusters.asPlanned(inventory.listClusters()), program.durationModelOrDefault()));
     }
 
     /** Returns every cluster in the inventory, with durations estimated at the stored program's rates. */
     public List<SchedulingSubject> listFleet() {
-        return toSubjects(migratedClusters.asPlanned(inventory.listClusters()), current().program().durationModelOrDefault());
+        return toSubjects(
+                migratedClusters.asPlanned(inventory.listClusters()),
+                current().program().durationModelOrDefault());
     }
 
     /** Returns the only member of a program that contains just the given cluster. */
     ProgramMember buildSingleMember(Program program, ClusterName cluster) {
-        List<Cluster> clusters = migratedClusters.asPlanned(inventory.find(cluster).stream().toList());
+        List<Cluster> clusters =
+                migratedClusters.asPlanned(inventory.find(cluster).stream().toList());
         return ProgramRoster.of(program, toSubjects(clusters, program.durationModelOrDefault()))
                 .members()
                 .get(0);
     }
 
     static List<SchedulingSubject> toSubjects(List<Cluster> clusters, DurationModel durationModel) {
-        return clusters.stream().map(cluster -> SchedulingSubject.of(cluster, durationModel)).toList();
+        return clusters.stream()
+                .map(cluster -> SchedulingSubject.of(cluster, durationModel))
+                .toList();
     }
 }

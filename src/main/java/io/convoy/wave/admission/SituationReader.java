@@ -10,9 +10,9 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.model.LimitMeasure;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.wave.store.SkipDecision;
 import io.convoy.wave.store.HoldStore;
 import io.convoy.wave.store.ProgramStore;
+import io.convoy.wave.store.SkipDecision;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.Map;
@@ -43,7 +43,9 @@ class SituationReader {
                 store.readSkipDecisions(),
                 roster.program().limits().hasBoundOn(LimitMeasure.PAST_RETURN));
         return new ProgramSituation(
-                roster.members().stream().map(member -> determineProgress(member, facts)).toList(),
+                roster.members().stream()
+                        .map(member -> determineProgress(member, facts))
+                        .toList(),
                 store.readWaveStatuses(),
                 holds.listHolds(),
                 clock.instant());
@@ -64,7 +66,8 @@ class SituationReader {
     private ClusterProgress determineProgress(ProgramMember member, StoredFacts facts) {
         ClusterName cluster = member.cluster();
         Optional<Run> run = Optional.ofNullable(facts.latestRuns().get(cluster));
-        Optional<SkipDecision> skipDecision = Optional.ofNullable(facts.skipDecisions().get(cluster));
+        Optional<SkipDecision> skipDecision =
+                Optional.ofNullable(facts.skipDecisions().get(cluster));
         if (run.isPresent() && !run.get().state().isFinal()) {
             return progressOfActiveRun(run.get(), facts.needsPointOfNoReturn());
         }
@@ -92,7 +95,9 @@ class SituationReader {
     }
 
     private static boolean isRestartAuthorized(Run endedRun, Optional<SkipDecision> skipDecision, StoredFacts facts) {
-        boolean wasRetried = skipDecision.filter(decision -> !decision.isSkipped() && decision.decidedAt().isAfter(endedRun.changedAt()))
+        boolean wasRetried = skipDecision
+                .filter(decision ->
+                        !decision.isSkipped() && decision.decidedAt().isAfter(endedRun.changedAt()))
                 .isPresent();
         // A retry does not restart an abandoned run, because its plan starts from a state that the cluster has left.
         return (wasRetried && !(endedRun.state() instanceof RunState.Abandoned))

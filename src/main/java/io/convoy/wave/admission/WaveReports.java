@@ -1,8 +1,8 @@
 package io.convoy.wave.admission;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
@@ -56,7 +56,8 @@ public class WaveReports {
     public List<WaveReport> listReports() {
         ProgramRoster roster = currentRoster();
         ProgramSituation situation = readSituation(roster);
-        Map<ClusterName, WithholdReason> withholdReasons = withholdReasonsByCluster(ClusterAdmission.decideAll(roster, situation));
+        Map<ClusterName, WithholdReason> withholdReasons =
+                withholdReasonsByCluster(ClusterAdmission.decideAll(roster, situation));
         return roster.program().waves().stream()
                 .map(wave -> createWaveReport(wave, roster, situation, withholdReasons))
                 .toList();
@@ -81,15 +82,20 @@ public class WaveReports {
     }
 
     private static WaveReport createWaveReport(
-            Wave wave, ProgramRoster roster, ProgramSituation situation, Map<ClusterName, WithholdReason> withholdReasons) {
+            Wave wave,
+            ProgramRoster roster,
+            ProgramSituation situation,
+            Map<ClusterName, WithholdReason> withholdReasons) {
         List<ClusterReport> clusters = roster.members().stream()
                 .filter(member -> member.wave().name().equals(wave.name()))
-                .map(member -> createClusterReport(member, situation, Optional.ofNullable(withholdReasons.get(member.cluster()))))
+                .map(member -> createClusterReport(
+                        member, situation, Optional.ofNullable(withholdReasons.get(member.cluster()))))
                 .toList();
         return new WaveReport(wave.name(), situation.waveStatusOf(wave.name()).state(), clusters);
     }
 
-    private static ClusterReport createClusterReport(ProgramMember member, ProgramSituation situation, Optional<WithholdReason> withholdReason) {
+    private static ClusterReport createClusterReport(
+            ProgramMember member, ProgramSituation situation, Optional<WithholdReason> withholdReason) {
         return new ClusterReport(member.cluster(), situation.progressOf(member).phase(), withholdReason.map(Waits::of));
     }
 }

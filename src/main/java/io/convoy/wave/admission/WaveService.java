@@ -6,8 +6,8 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.RunState;
-import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.FailureThresholds;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.model.ProgramMember;
@@ -95,7 +95,11 @@ public class WaveService {
                             + " program (./convoy program FILE)");
         }
         int failures = FailureThresholds.countFailedClusters(roster, reports.readSituation(roster), wave);
-        saveAndAudit(name, new WaveControlState(WaveState.STARTED, failures, Optional.of(clustersOfWave(roster, name))), "", actor);
+        saveAndAudit(
+                name,
+                new WaveControlState(WaveState.STARTED, failures, Optional.of(clustersOfWave(roster, name))),
+                "",
+                actor);
     }
 
     private static Set<ClusterName> clustersOfWave(ProgramRoster roster, String wave) {
@@ -108,7 +112,9 @@ public class WaveService {
     private void stopWave(String name, WaveState state, String reason, Actor actor) {
         requireWave(name);
         store.lockProgram();
-        int acknowledgedFailures = store.readWaveStatuses().getOrDefault(name, WaveControlState.PLANNED).acknowledgedFailures();
+        int acknowledgedFailures = store.readWaveStatuses()
+                .getOrDefault(name, WaveControlState.PLANNED)
+                .acknowledgedFailures();
         saveAndAudit(name, new WaveControlState(state, acknowledgedFailures), reason, actor);
         runs.listActive().stream().filter(run -> run.wave().equals(name)).forEach(run -> runs.pause(run.id(), actor));
     }

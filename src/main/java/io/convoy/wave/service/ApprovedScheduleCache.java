@@ -33,9 +33,11 @@ class ApprovedScheduleCache {
         Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
         Map<ClusterName, StepSchedule> schedules = new HashMap<>();
         if (approvals.size() <= MAX_APPROVALS) {
-            schedulesByDigest.keySet()
+            schedulesByDigest
+                    .keySet()
                     .retainAll(approvals.values().stream().map(Approval::digest).toList());
-            approvals.forEach((cluster, approval) -> findSchedule(approval).ifPresent(schedule -> schedules.put(cluster, schedule)));
+            approvals.forEach((cluster, approval) ->
+                    findSchedule(approval).ifPresent(schedule -> schedules.put(cluster, schedule)));
         }
         return schedules;
     }
@@ -46,8 +48,10 @@ class ApprovedScheduleCache {
             return Optional.of(cached);
         }
         try {
-            StepSchedule schedule = StepScheduleLoader.fromPlannedSteps(
-                    plans.requireRevision(approval.cluster(), approval.revision()).plan().steps());
+            StepSchedule schedule =
+                    StepScheduleLoader.fromPlannedSteps(plans.requireRevision(approval.cluster(), approval.revision())
+                            .plan()
+                            .steps());
             schedulesByDigest.put(approval.digest(), schedule);
             return Optional.of(schedule);
         } catch (Refusal e) {

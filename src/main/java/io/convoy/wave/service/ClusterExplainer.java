@@ -5,8 +5,8 @@ import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.NextStep;
 import io.convoy.program.decide.Phase;
@@ -47,7 +47,9 @@ public class ClusterExplainer {
      * transaction.
      */
     public Explanation explain(ClusterName cluster) {
-        return QuarkusTransaction.requiringNew().call(() -> explainUnlessWaitingToStart(cluster)).orElseGet(() -> explainWaitingCluster(cluster));
+        return QuarkusTransaction.requiringNew()
+                .call(() -> explainUnlessWaitingToStart(cluster))
+                .orElseGet(() -> explainWaitingCluster(cluster));
     }
 
     /**
@@ -57,24 +59,28 @@ public class ClusterExplainer {
         ProgramRoster roster = reports.currentRoster();
         ProgramSituation situation = reports.readSituation(roster);
         Optional<ProgramMember> member = roster.findMember(cluster);
-        Phase phase = member.map(candidate -> situation.progressOf(candidate).phase()).orElse(Phase.MOVING);
+        Phase phase =
+                member.map(candidate -> situation.progressOf(candidate).phase()).orElse(Phase.MOVING);
         if (phase == Phase.SKIPPED) {
-            return Optional.of(idleExplanation(cluster, "It is skipped: ./convoy retry " + cluster + " includes it again"));
+            return Optional.of(
+                    idleExplanation(cluster, "It is skipped: ./convoy retry " + cluster + " includes it again"));
         }
         if (phase == Phase.NOT_STARTED) {
             return Optional.empty();
         }
         return Optional.of(runs.findLatest(cluster)
                 .map(run -> explainRun(run, member, situation))
-                .orElseGet(() -> idleExplanation(cluster, "It is in no wave: name it in the program (./convoy program FILE)")));
+                .orElseGet(() ->
+                        idleExplanation(cluster, "It is in no wave: name it in the program (./convoy program FILE)")));
     }
 
     private Explanation explainRun(Run run, Optional<ProgramMember> member, ProgramSituation situation) {
         Optional<StepReport> step = run.state() instanceof RunState.Active state
                 ? runs.listSteps(run).stream().skip(state.step()).findFirst()
                 : Optional.empty();
-        Optional<WithholdReason> withholdReason = member.flatMap(candidate ->
-                step.flatMap(currentStep -> StepAdmission.findWithholdReason(candidate, situation.holds(), toNextStep(run, currentStep), situation.now())));
+        Optional<WithholdReason> withholdReason =
+                member.flatMap(candidate -> step.flatMap(currentStep -> StepAdmission.findWithholdReason(
+                        candidate, situation.holds(), toNextStep(run, currentStep), situation.now())));
         return RunExplainer.explain(run, step, withholdReason);
     }
 
@@ -87,8 +93,9 @@ public class ClusterExplainer {
     }
 
     private Explanation explainWaitingCluster(ClusterName cluster) {
-        Explanation explanation =
-                QuarkusTransaction.requiringNew().call(() -> explainAdmission(cluster)).orElseGet(() -> explainByReadingCluster(cluster));
+        Explanation explanation = QuarkusTransaction.requiringNew()
+                .call(() -> explainAdmission(cluster))
+                .orElseGet(() -> explainByReadingCluster(cluster));
         boolean resolvesByItself = explanation.expectedRelease().isPresent()
                 || explanation.keptBy().filter(SELF_RESOLVING_KINDS::contains).isPresent();
         return resolvesByItself ? explanation.withExpectedStart(forecasts.findExpectedStart(cluster)) : explanation;
@@ -97,11 +104,16 @@ public class ClusterExplainer {
     /** Returns why admission withholds the cluster, or empty if admission would start it. */
     private Optional<Explanation> explainAdmission(ClusterName cluster) {
         ProgramRoster roster = reports.currentRoster();
-        return Optional.ofNullable(WaveReports.withholdReasonsByCluster(ClusterAdmission.decideAll(roster, reports.readSituation(roster)))
+        return Optional.ofNullable(WaveReports.withholdReasonsByCluster(
+                                ClusterAdmission.decideAll(roster, reports.readSituation(roster)))
                         .get(cluster))
                 .map(withholdReason -> explainUnapprovablePlan(cluster, withholdReason)
                         .orElseGet(() -> new Explanation(
-                                cluster, false, withholdReason.description(), Optional.of(withholdReason.kind()), withholdReason.releaseTime())));
+                                cluster,
+                                false,
+                                withholdReason.description(),
+                                Optional.of(withholdReason.kind()),
+                                withholdReason.releaseTime())));
     }
 
     /** Reports a blocking finding or missing operators instead of asking for an approval that cannot succeed. */

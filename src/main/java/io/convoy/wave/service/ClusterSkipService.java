@@ -7,8 +7,8 @@ import io.convoy.base.Refusal;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.wave.store.SkipDecision;
 import io.convoy.wave.store.ProgramStore;
+import io.convoy.wave.store.SkipDecision;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -47,11 +47,13 @@ public class ClusterSkipService {
     public void retryCluster(ClusterName cluster, Actor actor) {
         store.lockProgram();
         Optional<RunState> lastRunState = runs.findLatest(cluster).map(Run::state);
-        boolean rolledBack = lastRunState.filter(RunState.RolledBack.class::isInstance).isPresent();
+        boolean rolledBack =
+                lastRunState.filter(RunState.RolledBack.class::isInstance).isPresent();
         boolean skipped = Optional.ofNullable(store.readSkipDecisions().get(cluster))
                 .filter(SkipDecision::isSkipped)
                 .isPresent();
-        if (!skipped && lastRunState.filter(RunState.Abandoned.class::isInstance).isPresent()) {
+        if (!skipped
+                && lastRunState.filter(RunState.Abandoned.class::isInstance).isPresent()) {
             throw Refusal.conflict("The run of " + cluster
                     + " was abandoned, so its plan no longer fits the cluster. Create and approve a new one: ./convoy plan "
                     + cluster);
@@ -67,7 +69,8 @@ public class ClusterSkipService {
 
     private void saveAndAudit(ClusterName cluster, SkipDecision decision, String action, Actor actor) {
         store.saveSkipDecision(cluster, decision);
-        audit.record(actor, action, cluster.value(), decision.isSkipped() ? Map.of("reason", decision.reason()) : Map.of());
+        audit.record(
+                actor, action, cluster.value(), decision.isSkipped() ? Map.of("reason", decision.reason()) : Map.of());
     }
 
     private static void requireSkippable(ClusterName cluster, RunState state) {

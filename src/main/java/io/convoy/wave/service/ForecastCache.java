@@ -1,8 +1,8 @@
 package io.convoy.wave.service;
 
 import io.convoy.audit.AuditLog;
-import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.program.decide.ProgramRoster;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -52,7 +52,9 @@ public class ForecastCache {
         boolean isStale(Instant now, long currentSequence) {
             Duration maxAge = auditSequence == currentSequence ? MAX_AGE_WHILE_IDLE : MAX_AGE;
             Duration minInterval = computeTime.multipliedBy(REFRESH_INTERVAL_FACTOR);
-            return snapshot.startedAt().plus(minInterval.compareTo(maxAge) > 0 ? minInterval : maxAge).isBefore(now);
+            return snapshot.startedAt()
+                    .plus(minInterval.compareTo(maxAge) > 0 ? minInterval : maxAge)
+                    .isBefore(now);
         }
     }
 
@@ -75,7 +77,9 @@ public class ForecastCache {
         } else if (current.isStale(clock.instant(), audit.lastSequence())) {
             tasks.submitIfIdle(TASK_KEY, this::refresh);
         }
-        return Optional.ofNullable(cached).filter(entry -> entry.matchesRoster(roster)).map(CachedForecast::snapshot);
+        return Optional.ofNullable(cached)
+                .filter(entry -> entry.matchesRoster(roster))
+                .map(CachedForecast::snapshot);
     }
 
     /** Refreshes the forecast unless a concurrent caller has already done so for this roster. */

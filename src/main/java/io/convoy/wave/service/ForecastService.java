@@ -38,9 +38,14 @@ public class ForecastService {
     private final StepScheduleLoader scheduleLoader;
     private final DurationCalibrator calibrator;
     private final CoalescingSupplier<ProgramOutlook> outlookSupplier = new CoalescingSupplier<>(this::computeOutlook);
-    private final CoalescingSupplier<Optional<DeterministicForecast>> deterministicSupplier = new CoalescingSupplier<>(this::computeDeterministicForecast);
+    private final CoalescingSupplier<Optional<DeterministicForecast>> deterministicSupplier =
+            new CoalescingSupplier<>(this::computeDeterministicForecast);
 
-    ForecastService(WaveReports reports, RosterCache rosterCache, StepScheduleLoader scheduleLoader, DurationCalibrator calibrator) {
+    ForecastService(
+            WaveReports reports,
+            RosterCache rosterCache,
+            StepScheduleLoader scheduleLoader,
+            DurationCalibrator calibrator) {
         this.reports = reports;
         this.rosterCache = rosterCache;
         this.scheduleLoader = scheduleLoader;
@@ -68,7 +73,8 @@ public class ForecastService {
     /** The percentiles of an end time. A percentile is empty if the end may never come. */
     public record FinishPercentiles(Optional<Instant> p50, Optional<Instant> p80, Optional<Instant> p90) {
         static FinishPercentiles of(TimePercentiles percentiles) {
-            return new FinishPercentiles(unlessNever(percentiles.p50()), unlessNever(percentiles.p80()), unlessNever(percentiles.p90()));
+            return new FinishPercentiles(
+                    unlessNever(percentiles.p50()), unlessNever(percentiles.p80()), unlessNever(percentiles.p90()));
         }
 
         private static Optional<Instant> unlessNever(Instant instant) {
@@ -100,7 +106,8 @@ public class ForecastService {
     /** Reads the current state, from which this program or an alternative one can be simulated. */
     public SimulationStart readSimulationStart() {
         return QuarkusTransaction.requiringNew()
-                .call(() -> new SimulationStart(buildScenario(reports.currentRoster(), RandomnessModel.DEFAULT), rosterCache.listFleet()));
+                .call(() -> new SimulationStart(
+                        buildScenario(reports.currentRoster(), RandomnessModel.DEFAULT), rosterCache.listFleet()));
     }
 
     /** Returns the current roster. It is the same instance until the program or the inventory changes. */
@@ -131,10 +138,11 @@ public class ForecastService {
      */
     Map<String, Instant> expectedWaveEnds() {
         Map<String, Instant> ends = new LinkedHashMap<>();
-        deterministicSupplier.get().ifPresent(forecast -> forecast.roster()
-                .program()
-                .waves()
-                .forEach(wave -> forecast.result().waveCompletionTime(wave.name()).ifPresent(end -> ends.put(wave.name(), end))));
+        deterministicSupplier
+                .get()
+                .ifPresent(forecast -> forecast.roster().program().waves().forEach(wave -> forecast.result()
+                        .waveCompletionTime(wave.name())
+                        .ifPresent(end -> ends.put(wave.name(), end))));
         return ends;
     }
 
@@ -144,6 +152,10 @@ public class ForecastService {
 
     private Scenario buildScenario(ProgramRoster roster, RandomnessModel randomness) {
         ProgramSituation situation = reports.readSituation(roster);
-        return Scenario.fromSituation(roster, situation, scheduleLoader.loadSchedules(roster, situation), randomness.withCalibration(calibrator.current()));
+        return Scenario.fromSituation(
+                roster,
+                situation,
+                scheduleLoader.loadSchedules(roster, situation),
+                randomness.withCalibration(calibrator.current()));
     }
 }

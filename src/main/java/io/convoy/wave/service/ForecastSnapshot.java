@@ -12,7 +12,8 @@ import java.time.Instant;
  * @param forecast the percentiles from many random simulations
  * @param expectedSchedule the simulation in which every step takes its expected time
  */
-public record ForecastSnapshot(ProgramRoster roster, Instant startedAt, MonteCarloForecast forecast, ExpectedSchedule expectedSchedule) {
+public record ForecastSnapshot(
+        ProgramRoster roster, Instant startedAt, MonteCarloForecast forecast, ExpectedSchedule expectedSchedule) {
 
     static ForecastSnapshot of(Scenario scenario, int simulationCount) {
         return new ForecastSnapshot(

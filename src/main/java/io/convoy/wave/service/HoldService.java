@@ -59,8 +59,9 @@ public class HoldService {
         ProgramRoster roster = rosterCache.current();
         List<SchedulingSubject> fleet = rosterCache.listFleet();
         Optional<ProgramMember> member = roster.findMember(cluster);
-        List<SchedulingSubject> subject =
-                fleet.stream().filter(candidate -> candidate.name().equals(cluster)).toList();
+        List<SchedulingSubject> subject = fleet.stream()
+                .filter(candidate -> candidate.name().equals(cluster))
+                .toList();
         List<Hold> coveringHolds = readActiveHolds().stream()
                 .filter(hold -> member.filter(hold.scope()::covers).isPresent()
                         || subject.stream().anyMatch(hold.scope()::covers))
@@ -73,7 +74,8 @@ public class HoldService {
         return store.listHolds().stream().filter(hold -> hold.isActiveAt(now)).toList();
     }
 
-    private static List<ActiveHold> withClusterCounts(List<Hold> holds, ProgramRoster roster, List<SchedulingSubject> fleet) {
+    private static List<ActiveHold> withClusterCounts(
+            List<Hold> holds, ProgramRoster roster, List<SchedulingSubject> fleet) {
         return holds.stream()
                 .map(hold -> new ActiveHold(hold, hold.scope().countCoveredClusters(roster, fleet)))
                 .toList();
@@ -84,7 +86,8 @@ public class HoldService {
      * wrongly believe that something is held.
      */
     @Transactional
-    public ActiveHold setHold(HoldScope scope, String reason, Optional<Instant> until, boolean allowEmpty, Actor actor) {
+    public ActiveHold setHold(
+            HoldScope scope, String reason, Optional<Instant> until, boolean allowEmpty, Actor actor) {
         Instant now = clock.instant();
         if (reason.isBlank()) {
             throw Refusal.invalid("A reason is required to set a hold", List.of());

@@ -8,12 +8,12 @@ import io.convoy.base.Refusal;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.form.ProgramAuditDetails;
 import io.convoy.program.form.CalendarFile;
+import io.convoy.program.form.ProgramAuditDetails;
 import io.convoy.program.form.Selection;
 import io.convoy.program.model.ImportedCalendar;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.Selector;
 import io.convoy.wave.admission.RosterCache;
@@ -175,7 +175,8 @@ public class ProgramService {
      * @param selector the clusters to which it applies; empty for all
      * @param zone the time zone for times that have none
      */
-    public record CalendarImport(String text, String name, Optional<Selector> selector, ZoneId zone, boolean allowEmpty) {}
+    public record CalendarImport(
+            String text, String name, Optional<Selector> selector, ZoneId zone, boolean allowEmpty) {}
 
     /** Returns every cluster of the program with its wave. */
     @Transactional

@@ -2,8 +2,8 @@ package io.convoy.wave.service;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.convoy.audit.AuditLog;
 import io.convoy.audit.AuditEntrySummary;
+import io.convoy.audit.AuditLog;
 import io.convoy.base.Refusal;
 import io.convoy.program.form.StoredProgram;
 import io.convoy.program.model.Program;
@@ -49,8 +49,10 @@ public class ProgramVersions {
             throw Refusal.notFound("The program has no version " + version + ": the newest is " + changes.size());
         }
         long previousSequence = changes.get((int) version - 1).sequence() - 1;
-        String details =
-                audit.listEntries(previousSequence, 1, Optional.of(AUDIT_SUBJECT)).get(0).act().details();
+        String details = audit.listEntries(previousSequence, 1, Optional.of(AUDIT_SUBJECT))
+                .get(0)
+                .act()
+                .details();
         try {
             return StoredProgram.parse(JSON.readTree(details).path("document").asText())
                     .program();

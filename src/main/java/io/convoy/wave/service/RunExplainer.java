@@ -4,8 +4,8 @@ import io.convoy.base.DurationText;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.Step;
 import io.convoy.program.decide.WithholdReason;
@@ -22,7 +22,8 @@ final class RunExplainer {
     private RunExplainer(Run run) {
         this.run = run;
         this.cluster = run.cluster().value();
-        this.reasonSuffix = run.state().reason().isEmpty() ? "" : ": " + run.state().reason();
+        this.reasonSuffix =
+                run.state().reason().isEmpty() ? "" : ": " + run.state().reason();
     }
 
     /**
@@ -33,7 +34,9 @@ final class RunExplainer {
      */
     static Explanation explain(Run run, Optional<StepReport> step, Optional<WithholdReason> withholdReason) {
         RunExplainer explainer = new RunExplainer(run);
-        return run.state().isDriven() ? explainer.explainActiveRun(step, withholdReason) : explainer.explainStoppedRun();
+        return run.state().isDriven()
+                ? explainer.explainActiveRun(step, withholdReason)
+                : explainer.explainStoppedRun();
     }
 
     private Explanation explainStoppedRun() {
@@ -53,7 +56,9 @@ final class RunExplainer {
                     Optional.of("ABANDONED"));
         }
         return run.state() instanceof RunState.Paused
-                ? idleExplanation("It is paused" + reasonSuffix + "; ./convoy resume " + cluster + " continues it", Optional.of("PAUSED"))
+                ? idleExplanation(
+                        "It is paused" + reasonSuffix + "; ./convoy resume " + cluster + " continues it",
+                        Optional.of("PAUSED"))
                 : idleExplanation(
                         "It needs attention" + reasonSuffix + "; when it is fixed, ./convoy retry " + cluster
                                 + " tries again, and ./convoy rollback " + cluster
@@ -76,7 +81,8 @@ final class RunExplainer {
         }
         boolean isRollingBack = run.state().currentDirection() == RunState.Direction.BACK;
         String stepDescription = step.map(stepReport -> (isRollingBack ? "the undo of step " : "step ")
-                        + stepReport.planned().id() + ", " + stepReport.planned().title())
+                        + stepReport.planned().id() + ", "
+                        + stepReport.planned().title())
                 .orElse("its first step");
         Optional<Step> currentStep =
                 step.flatMap(stepReport -> run.state().currentDirection().selectStep(stepReport.planned()));
@@ -88,7 +94,8 @@ final class RunExplainer {
             return new Explanation(
                     run.cluster(),
                     false,
-                    "It waits at " + stepDescription + reasonSuffix + "; ./convoy answer " + cluster + stepArgument + " says yes",
+                    "It waits at " + stepDescription + reasonSuffix + "; ./convoy answer " + cluster + stepArgument
+                            + " says yes",
                     Optional.of("ASKS"),
                     Optional.empty(),
                     Optional.empty(),
@@ -100,7 +107,8 @@ final class RunExplainer {
         if (request.isPresent()) {
             return explainOperatorRequest(stepDescription, request.get());
         }
-        boolean begun = step.filter(stepReport -> stepReport.status() != StepStatus.PENDING).isPresent();
+        boolean begun = step.filter(stepReport -> stepReport.status() != StepStatus.PENDING)
+                .isPresent();
         if (run.state() instanceof RunState.Waiting waiting && !begun) {
             return new Explanation(
                     run.cluster(),
@@ -123,8 +131,8 @@ final class RunExplainer {
                     case CORRECTION -> "It is blocked at " + stepDescription + reasonSuffix;
                     case ACTION -> "It waits for the operator at " + stepDescription + reasonSuffix;
                     case CONFIRMATION ->
-                        "It waits for the operator at " + stepDescription + reasonSuffix + "; when that is done, ./convoy answer " + cluster
-                                + " confirms it";
+                        "It waits for the operator at " + stepDescription + reasonSuffix
+                                + "; when that is done, ./convoy answer " + cluster + " confirms it";
                 };
         String withholdKind = request.need() == OperatorRequest.Need.CORRECTION ? "BLOCKED" : "OPERATOR";
         return new Explanation(

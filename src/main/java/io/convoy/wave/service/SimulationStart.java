@@ -33,7 +33,10 @@ public record SimulationStart(Scenario scenario, List<SchedulingSubject> fleet) 
     /** Returns how many simulations fit into a budget for the total number of simulated clusters. */
     public int simulationCountFor(int clusterBudget) {
         return Math.max(
-                1, Math.min(MAX_SIMULATIONS, clusterBudget / Math.max(1, scenario.roster().size())));
+                1,
+                Math.min(
+                        MAX_SIMULATIONS,
+                        clusterBudget / Math.max(1, scenario.roster().size())));
     }
 
     public ForecastSnapshot forecast(int simulationCount) {
@@ -42,7 +45,9 @@ public record SimulationStart(Scenario scenario, List<SchedulingSubject> fleet) 
 
     /** Returns the remaining duration if every step takes its expected time. */
     public Duration expectedDuration() {
-        RandomnessModel deterministic = RandomnessModel.DETERMINISTIC.withCalibration(scenario.randomness().calibration());
-        return Simulator.simulate(scenario.withRandomness(deterministic), ForecastService.SEED).duration();
+        RandomnessModel deterministic = RandomnessModel.DETERMINISTIC.withCalibration(
+                scenario.randomness().calibration());
+        return Simulator.simulate(scenario.withRandomness(deterministic), ForecastService.SEED)
+                .duration();
     }
 }

@@ -41,7 +41,8 @@ class StepScheduleLoader {
     }
 
     static StepSchedule fromPlannedSteps(List<PlannedStep> steps) {
-        return StepSchedule.of(steps.stream().map(StepScheduleLoader::toSimulatedStep).toList());
+        return StepSchedule.of(
+                steps.stream().map(StepScheduleLoader::toSimulatedStep).toList());
     }
 
     /** Returns the schedule of each cluster, in roster order. */
@@ -53,7 +54,8 @@ class StepScheduleLoader {
             Optional<StepSchedule> activeSchedule = situation.progressOf(member).phase() == Phase.MOVING
                     ? scheduleOfActiveRun(Objects.requireNonNull(latestRuns.get(member.cluster())), situation.now())
                     : Optional.empty();
-            schedules.add(activeSchedule.or(() -> Optional.ofNullable(approved.get(member.cluster())))
+            schedules.add(activeSchedule
+                    .or(() -> Optional.ofNullable(approved.get(member.cluster())))
                     .orElseGet(() -> StepSchedule.defaultFor(
                             member.subject(), roster.program().durationModelOrDefault())));
         }
@@ -69,8 +71,8 @@ class StepScheduleLoader {
         if (!(run.state() instanceof RunState.Active state) || steps.isEmpty()) {
             return Optional.empty();
         }
-        StepSchedule fullSchedule =
-                fromPlannedSteps(steps.stream().map(RunReport.StepReport::planned).toList());
+        StepSchedule fullSchedule = fromPlannedSteps(
+                steps.stream().map(RunReport.StepReport::planned).toList());
         return Optional.of(fullSchedule.withPosition(state.step(), elapsedInStep(steps.get(state.step()), now)));
     }
 

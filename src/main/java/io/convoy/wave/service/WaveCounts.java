@@ -26,7 +26,9 @@ public record WaveCounts(
         return new WaveCounts(
                 progressList.size(),
                 countInPhase(progressList, Phase.NOT_STARTED),
-                progressList.stream().filter(progress -> progress.planProblem().isPresent()).count(),
+                progressList.stream()
+                        .filter(progress -> progress.planProblem().isPresent())
+                        .count(),
                 countInPhase(progressList, Phase.MOVING),
                 progressList.stream().filter(ClusterProgress::needsAttention).count(),
                 countInPhase(progressList, Phase.SUCCEEDED),
@@ -35,7 +37,9 @@ public record WaveCounts(
     }
 
     private static long countInPhase(List<ClusterProgress> progressList, Phase phase) {
-        return progressList.stream().filter(progress -> progress.phase() == phase).count();
+        return progressList.stream()
+                .filter(progress -> progress.phase() == phase)
+                .count();
     }
 
     Optional<String> describeMissingApprovals() {

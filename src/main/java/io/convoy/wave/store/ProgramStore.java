@@ -1,9 +1,9 @@
 package io.convoy.wave.store;
 
+import io.convoy.base.ClusterName;
 import io.convoy.database.PartialReadResult;
 import io.convoy.database.Unreadable;
 import io.convoy.database.UnreadableRowSource;
-import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.AdmissionLocks;
 import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.program.decide.WaveControlState;
@@ -54,8 +54,8 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .createQuery("select version, document from ProgramRow", Object[].class)
                 .getResultStream()
                 .findFirst()
-                .map(row ->
-                        new StoredProgramVersion((Long) row[0], parser.parseCached((String) row[1]).program()))
+                .map(row -> new StoredProgramVersion(
+                        (Long) row[0], parser.parseCached((String) row[1]).program()))
                 .orElse(new StoredProgramVersion(0, Program.EMPTY));
     }
 
@@ -121,7 +121,10 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .createQuery("select document from ProgramRow", String.class)
                 .getResultStream()
                 .flatMap(document -> parser.parseCached(document).unreadable().stream());
-        return Stream.of(programProblems, readWaveRows().unreadable().stream(), readSkipDecisionRows().unreadable().stream())
+        return Stream.of(
+                        programProblems,
+                        readWaveRows().unreadable().stream(),
+                        readSkipDecisionRows().unreadable().stream())
                 .flatMap(rows -> rows)
                 .toList();
     }

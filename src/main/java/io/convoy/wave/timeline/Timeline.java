@@ -73,7 +73,9 @@ public record Timeline(
         }
 
         public long count(Predicate<Progress> condition) {
-            return clusters.stream().filter(bar -> condition.test(bar.progress())).count();
+            return clusters.stream()
+                    .filter(bar -> condition.test(bar.progress()))
+                    .count();
         }
 
         public boolean isOver() {

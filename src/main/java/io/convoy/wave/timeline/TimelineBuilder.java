@@ -51,7 +51,11 @@ final class TimelineBuilder {
      *
      * @param runStarts the start of each cluster's latest run
      */
-    TimelineBuilder(ProgramRoster roster, ProgramSituation situation, Map<ClusterName, Instant> runStarts, Optional<ForecastSnapshot> forecastSnapshot) {
+    TimelineBuilder(
+            ProgramRoster roster,
+            ProgramSituation situation,
+            Map<ClusterName, Instant> runStarts,
+            Optional<ForecastSnapshot> forecastSnapshot) {
         this.roster = roster;
         this.situation = situation;
         this.runStarts = runStarts;
@@ -70,7 +74,9 @@ final class TimelineBuilder {
         return new Timeline(
                 situation.now(),
                 forecastSnapshot.map(ForecastSnapshot::startedAt),
-                forecastSnapshot.map(snapshot -> toOutcome(snapshot.forecast().end())).orElse(Outcome.UNKNOWN),
+                forecastSnapshot
+                        .map(snapshot -> toOutcome(snapshot.forecast().end()))
+                        .orElse(Outcome.UNKNOWN),
                 roster.program().waves().stream()
                         .map(wave -> buildWave(wave.name(), members.getOrDefault(wave.name(), List.of())))
                         .toList(),
@@ -83,8 +89,9 @@ final class TimelineBuilder {
 
     private Wave buildWave(String name, List<ProgramMember> members) {
         List<Bar> bars = members.stream().map(this::buildBar).toList();
-        Optional<Outcome> forecast =
-                forecastSnapshot.map(snapshot -> snapshot.forecast().waves().get(name)).map(TimelineBuilder::toOutcome);
+        Optional<Outcome> forecast = forecastSnapshot
+                .map(snapshot -> snapshot.forecast().waves().get(name))
+                .map(TimelineBuilder::toOutcome);
         Wave wave = new Wave(name, situation.waveStatusOf(name).state(), forecast.orElse(Outcome.UNKNOWN), bars);
         return wave.isOver() ? new Wave(name, wave.state(), latestEnd(bars), bars) : wave;
     }
@@ -115,10 +122,14 @@ final class TimelineBuilder {
                 withholdReason.map(Waits::of));
     }
 
-    private Optional<Instant> findMilestone(ProgramMember member, Function<ExpectedSchedule, Map<ClusterName, Instant>> milestonesOf) {
+    private Optional<Instant> findMilestone(
+            ProgramMember member, Function<ExpectedSchedule, Map<ClusterName, Instant>> milestonesOf) {
         return situation.progressOf(member).phase() == Phase.SUCCEEDED
                 ? Optional.empty()
-                : forecastSnapshot.map(ForecastSnapshot::expectedSchedule).map(milestonesOf).map(timesByCluster -> timesByCluster.get(member.cluster()));
+                : forecastSnapshot
+                        .map(ForecastSnapshot::expectedSchedule)
+                        .map(milestonesOf)
+                        .map(timesByCluster -> timesByCluster.get(member.cluster()));
     }
 
     private Progress toProgress(ClusterProgress clusterProgress, Outcome end) {
@@ -127,7 +138,8 @@ final class TimelineBuilder {
             case MOVING -> clusterProgress.needsAttention() ? Progress.NEEDS_ATTENTION : Progress.MOVING;
             case ROLLED_BACK -> Progress.ROLLED_BACK;
             case SKIPPED -> Progress.SKIPPED;
-            case NOT_STARTED -> forecastSnapshot.isPresent() && end.likely().isEmpty() ? Progress.NEVER : Progress.EXPECTED;
+            case NOT_STARTED ->
+                forecastSnapshot.isPresent() && end.likely().isEmpty() ? Progress.NEVER : Progress.EXPECTED;
         };
     }
 
@@ -137,7 +149,8 @@ final class TimelineBuilder {
             case SUCCEEDED, ROLLED_BACK -> Optional.ofNullable(runStarts.get(member.cluster()));
             case SKIPPED -> Optional.empty();
             case NOT_STARTED ->
-                forecastSnapshot.flatMap(snapshot ->
+                forecastSnapshot
+                        .flatMap(snapshot ->
                                 Optional.ofNullable(snapshot.forecast().starts().get(member.cluster())))
                         .flatMap(percentiles -> unlessNever(percentiles.p50()));
         };
@@ -148,14 +161,17 @@ final class TimelineBuilder {
             case SUCCEEDED, ROLLED_BACK -> Outcome.exactlyAt(clusterProgress.since());
             case SKIPPED -> Outcome.UNKNOWN;
             case MOVING, NOT_STARTED ->
-                forecastSnapshot.map(snapshot -> snapshot.forecast().ends().get(member.cluster()))
+                forecastSnapshot
+                        .map(snapshot -> snapshot.forecast().ends().get(member.cluster()))
                         .map(TimelineBuilder::toOutcome)
                         .orElse(Outcome.UNKNOWN);
         };
     }
 
     static Outcome toOutcome(@Nullable TimePercentiles percentiles) {
-        return percentiles == null ? Outcome.UNKNOWN : new Outcome(unlessNever(percentiles.p50()), unlessNever(percentiles.p90()));
+        return percentiles == null
+                ? Outcome.UNKNOWN
+                : new Outcome(unlessNever(percentiles.p50()), unlessNever(percentiles.p90()));
     }
 
     private static Optional<Instant> unlessNever(Instant instant) {

@@ -8,8 +8,8 @@ import io.convoy.execution.run.Run;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.times.Span;
 import io.convoy.wave.admission.WaveReports;
-import io.convoy.wave.service.ForecastSnapshot;
 import io.convoy.wave.service.ForecastCache;
+import io.convoy.wave.service.ForecastSnapshot;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,8 +49,9 @@ public class TimelineService {
     /** Returns each cluster's expected start according to the latest forecast, without waiting for a new one. */
     public Function<ClusterName, Optional<Instant>> expectedStarts() {
         Optional<ForecastSnapshot> latestSnapshot = forecastCache.findRecent(Duration.ZERO);
-        return cluster -> latestSnapshot.flatMap(snapshot ->
-                snapshot.roster().findMember(cluster).flatMap(snapshot.expectedSchedule().result()::startOf));
+        return cluster -> latestSnapshot.flatMap(snapshot -> snapshot.roster()
+                .findMember(cluster)
+                .flatMap(snapshot.expectedSchedule().result()::startOf));
     }
 
     /**

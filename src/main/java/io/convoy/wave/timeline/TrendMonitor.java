@@ -21,7 +21,12 @@ class TrendMonitor {
     private final WaveReports reports;
     private final Clock clock;
 
-    TrendMonitor(TrendStore trendStore, TimelineService timelines, ProgramProgress progress, WaveReports reports, Clock clock) {
+    TrendMonitor(
+            TrendStore trendStore,
+            TimelineService timelines,
+            ProgramProgress progress,
+            WaveReports reports,
+            Clock clock) {
         this.trendStore = trendStore;
         this.timelines = timelines;
         this.progress = progress;
@@ -37,7 +42,8 @@ class TrendMonitor {
     void recordSample() {
         // Skip an empty program. It ends immediately, so the first real forecast would appear to be months late.
         if (QuarkusTransaction.requiringNew().call(reports::currentRoster).size() > 0) {
-            trendStore.recordSample(clock.instant(), timelines.forecastEnd(FORECAST_TIMEOUT).likely(), progress.listLimitUsage());
+            trendStore.recordSample(
+                    clock.instant(), timelines.forecastEnd(FORECAST_TIMEOUT).likely(), progress.listLimitUsage());
         }
     }
 }

@@ -67,13 +67,16 @@ public record Trial(
                 compareEnds(current.forecast().waves(), proposed.forecast().waves()),
                 compareEnds(current.forecast().ends(), proposed.forecast().ends()).stream()
                         .filter(Shift::isSignificant)
-                        .sorted(Comparator.comparing(Shift::magnitude).reversed().thenComparing(Shift::name))
+                        .sorted(Comparator.comparing(Shift::magnitude)
+                                .reversed()
+                                .thenComparing(Shift::name))
                         .toList(),
                 proposed.expectedSchedule().unfinishedReasons());
     }
 
     static List<LineChange> diffPrograms(Program current, Program proposed) {
-        return LineChange.keepChangesWithContext(LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);
+        return LineChange.keepChangesWithContext(
+                LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);
     }
 
     private static <K> List<Shift> compareEnds(Map<K, TimePercentiles> current, Map<K, TimePercentiles> proposed) {

@@ -34,7 +34,8 @@ public class WhatIfService {
         return runExclusively(() -> {
             SimulationStart start = forecasts.readSimulationStart();
             int simulationCount = start.simulationCountFor(SIMULATED_CLUSTER_BUDGET);
-            return Trial.compare(start.forecast(simulationCount), start.withProgram(proposed).forecast(simulationCount));
+            return Trial.compare(
+                    start.forecast(simulationCount), start.withProgram(proposed).forecast(simulationCount));
         });
     }
 
@@ -51,7 +52,8 @@ public class WhatIfService {
     public List<LimitCost> estimateRuleCosts() {
         return runExclusively(() -> {
             SimulationStart start = forecasts.readSimulationStart();
-            return LimitCost.estimateAll(start.program(), program -> start.withProgram(program).expectedDuration());
+            return LimitCost.estimateAll(
+                    start.program(), program -> start.withProgram(program).expectedDuration());
         });
     }
 

@@ -6,8 +6,8 @@ import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.plan.review.PlanService;
-import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.AdmissionDecision.Withheld;
+import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
@@ -32,7 +32,12 @@ public class ActionItemService {
     private final Subscribers subscribers;
     private final ForbiddenSubscribers forbiddenSubscribers;
 
-    ActionItemService(WaveReports reports, RunService runs, PlanService plans, Subscribers subscribers, ForbiddenSubscribers forbiddenSubscribers) {
+    ActionItemService(
+            WaveReports reports,
+            RunService runs,
+            PlanService plans,
+            Subscribers subscribers,
+            ForbiddenSubscribers forbiddenSubscribers) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
@@ -69,7 +74,10 @@ public class ActionItemService {
         Map<String, String> secretProblems = forbiddenSubscribers.describeAll();
         List<ActionItem> items = Stream.of(
                         runs.listActive().stream()
-                                .flatMap(run -> runItems.findItem(run, runs.isAwaitingAnswer(run), runs.findRequest(run)).stream()),
+                                .flatMap(run ->
+                                        runItems
+                                                .findItem(run, runs.isAwaitingAnswer(run), runs.findRequest(run))
+                                                .stream()),
                         roster.members().stream()
                                 .filter(member -> situation.progressOf(member).phase() == Phase.ROLLED_BACK)
                                 .flatMap(member -> runs.findLatest(member.cluster()).stream())
@@ -78,7 +86,8 @@ public class ActionItemService {
                         new ProgramActionItems(roster, situation, dependencyGraph).listItems(withheld),
                         subscribers.listReports().stream()
                                 .flatMap(report ->
-                                        findSubscriberItem(report, Optional.ofNullable(secretProblems.get(report.receiver())))
+                                        findSubscriberItem(
+                                                report, Optional.ofNullable(secretProblems.get(report.receiver())))
                                                 .stream()))
                 .flatMap(stream -> stream)
                 .sorted(Comparator.comparing(ActionItem::blockedWork).reversed().thenComparing(ActionItem::kind))
@@ -100,7 +109,8 @@ public class ActionItemService {
                         Optional.empty(),
                         Optional.empty(),
                         "Repair the receiver " + subscriber.receiver(),
-                        secretProblem.orElse(subscriber.backlog() + " messages wait, and the last one failed: " + subscriber.reason()),
+                        secretProblem.orElse(subscriber.backlog() + " messages wait, and the last one failed: "
+                                + subscriber.reason()),
                         "./convoy get subscribers",
                         subscriber.oldest(),
                         BlockedWork.NONE));

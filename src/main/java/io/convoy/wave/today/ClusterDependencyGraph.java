@@ -43,7 +43,9 @@ final class ClusterDependencyGraph {
     private void addEdges(ProgramMember member) {
         int pilotsNode = pilotsDoneNode(member.wave().name());
         member.after().forEach(predecessor -> successors.get(predecessor).add(member.place()));
-        member.wave().after().forEach(predecessor -> successors.get(waveEndedNode(predecessor)).add(member.place()));
+        member.wave().after().forEach(predecessor -> successors
+                .get(waveEndedNode(predecessor))
+                .add(member.place()));
         successors.get(member.place()).add(waveEndedNode(member.wave().name()));
         if (member.isPilot()) {
             successors.get(member.place()).add(pilotsNode);
@@ -95,7 +97,8 @@ final class ClusterDependencyGraph {
         if (cached != null) {
             return cached;
         }
-        Duration ownDuration = isWaiting(node) ? roster.members().get(node).subject().expected() : Duration.ZERO;
+        Duration ownDuration =
+                isWaiting(node) ? roster.members().get(node).subject().expected() : Duration.ZERO;
         // Store a provisional value, so that the recursion ends in a dependency cycle. Cycles are reported elsewhere.
         longestChains.put(node, ownDuration);
         Duration longestSuccessorChain = successors.get(node).stream()

@@ -58,8 +58,9 @@ final class PlanActionItems {
             return Optional.empty();
         }
         ClusterName firstCluster = members.get(0).cluster();
-        String subjectSuffix =
-                members.size() == 1 ? " of " + firstCluster : " of each of " + members.size() + " clusters in wave " + wave;
+        String subjectSuffix = members.size() == 1
+                ? " of " + firstCluster
+                : " of each of " + members.size() + " clusters in wave " + wave;
         return Optional.of(new ActionItem(
                 kind,
                 members.stream().map(ProgramMember::cluster).toList(),

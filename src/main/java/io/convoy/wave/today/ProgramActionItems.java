@@ -53,13 +53,20 @@ final class ProgramActionItems {
                 .filter(decision -> findTemplate(decision).isPresent())
                 .filter(decision -> havePrecedingWavesEnded(decision.member().wave()))
                 .collect(groupingBy(decision -> decision.reason().description(), LinkedHashMap::new, toList()));
-        return byReason.values().stream().flatMap(withheldClusters -> findTemplate(withheldClusters.get(0)).map(template -> createItem(template, withheldClusters)).stream());
+        return byReason.values().stream()
+                .flatMap(withheldClusters ->
+                        findTemplate(withheldClusters.get(0))
+                                .map(template -> createItem(template, withheldClusters))
+                                .stream());
     }
 
     private Optional<ItemTemplate> findTemplate(Withheld decision) {
         String kind = decision.reason().kind();
         String key = kind.equals("WAVE_STANDS")
-                ? situation.waveStatusOf(decision.member().wave().name()).state().name()
+                ? situation
+                        .waveStatusOf(decision.member().wave().name())
+                        .state()
+                        .name()
                 : kind;
         return Optional.ofNullable(TEMPLATES.get(key));
     }
@@ -79,7 +86,8 @@ final class ProgramActionItems {
     private ActionItem createItem(ItemTemplate template, List<Withheld> withheldClusters) {
         Withheld first = withheldClusters.get(0);
         String wave = first.member().wave().name();
-        List<ProgramMember> members = withheldClusters.stream().map(Withheld::member).toList();
+        List<ProgramMember> members =
+                withheldClusters.stream().map(Withheld::member).toList();
         return new ActionItem(
                 template.kind(),
                 members.stream().map(ProgramMember::cluster).toList(),

@@ -27,7 +27,8 @@ final class RunActionItems {
      */
     Optional<ActionItem> findItem(Run run, boolean awaitsAnswer, Optional<OperatorRequest> request) {
         if (run.state() instanceof RunState.NeedsAttention) {
-            return Optional.of(createItem(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot continue", "explain"));
+            return Optional.of(
+                    createItem(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot continue", "explain"));
         }
         if (run.state() instanceof RunState.Abandoned) {
             return Optional.of(createItem(
@@ -49,9 +50,19 @@ final class RunActionItems {
         }
         return request.map(operatorRequest -> switch (operatorRequest.need()) {
             case CORRECTION ->
-                createItem(run, Kind.REPAIR, "Correct what blocks " + run.cluster(), "explain", operatorRequest.instructions());
+                createItem(
+                        run,
+                        Kind.REPAIR,
+                        "Correct what blocks " + run.cluster(),
+                        "explain",
+                        operatorRequest.instructions());
             case ACTION ->
-                createItem(run, Kind.ACT, "Work on the nodes of " + run.cluster(), "watch", operatorRequest.instructions());
+                createItem(
+                        run,
+                        Kind.ACT,
+                        "Work on the nodes of " + run.cluster(),
+                        "watch",
+                        operatorRequest.instructions());
             case CONFIRMATION ->
                 createItem(
                         run,

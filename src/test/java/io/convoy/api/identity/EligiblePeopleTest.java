@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.StepId;
-import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Grants;
 import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
@@ -29,14 +29,17 @@ class EligiblePeopleTest {
 
         assertThat(people.findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
                 .hasValueSatisfying(said -> assertThat(said)
-                        .contains("No token holder can answer its step 010-ask (Ask)", "gate.answer", "--role operator"));
-        assertThat(people(false, "bob operator@tenant:acme").findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
+                        .contains(
+                                "No token holder can answer its step 010-ask (Ask)", "gate.answer", "--role operator"));
+        assertThat(people(false, "bob operator@tenant:acme")
+                        .findMissingGateOperator(plan(new GeneralStep.Gate("Go on?")), ANN))
                 .isEmpty();
     }
 
     @Test
     void whereDecisionsTakeTwoAPointOfNoReturnWantsSomebodyElse() {
-        assertThat(people(true, "ann operator", "ann/5f0c1b22d9 administrator").findMissingGateOperator(plan(RETURN), ANN))
+        assertThat(people(true, "ann operator", "ann/5f0c1b22d9 administrator")
+                        .findMissingGateOperator(plan(RETURN), ANN))
                 .hasValueSatisfying(said -> assertThat(said).contains("a second person besides ann"));
         assertThat(people(true, "ann operator", "bob operator").findMissingGateOperator(plan(RETURN), ANN))
                 .isEmpty();

@@ -17,7 +17,8 @@ class DiscretionTest {
     void whoeverMaySeeAClusterIsToldWhatIsWrongWithIt(String kind) {
         Explanation why = explanation(kind);
 
-        assertThat(TenantRedactor.redactExplanation(why, UnaryOperator.identity())).isEqualTo(why);
+        assertThat(TenantRedactor.redactExplanation(why, UnaryOperator.identity()))
+                .isEqualTo(why);
     }
 
     @ParameterizedTest

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.convoy.jmx.UntrustedJmx;
 import io.convoy.jmx.JmxServer;
+import io.convoy.jmx.UntrustedJmx;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -49,7 +49,8 @@ class JumpCommandTest {
 
         assertThatThrownBy(() -> ask(ssh, 7199))
                 .hasMessageEndingWith("Connection timed out")
-                .satisfies(thrown -> assertThat(ConnectionDiagnosis.findByCause(thrown)).isEmpty());
+                .satisfies(thrown ->
+                        assertThat(ConnectionDiagnosis.findByCause(thrown)).isEmpty());
     }
 
     @Test
@@ -99,8 +100,8 @@ class JumpCommandTest {
 
     private static Object ask(JumpCommand command, int port) throws IOException, JMException {
         return UntrustedJmx.callFiltered(() -> {
-            try (JMXConnector connector =
-                    UntrustedJmx.connect("10.0.0.7", command.createTunnel("orders", "10.0.0.7"), port, Optional.empty())) {
+            try (JMXConnector connector = UntrustedJmx.connect(
+                    "10.0.0.7", command.createTunnel("orders", "10.0.0.7"), port, Optional.empty())) {
                 return connector.getMBeanServerConnection().getAttribute(new ObjectName(BEAN), "Value");
             }
         });

@@ -14,8 +14,8 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepHandler;
-import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
@@ -162,7 +162,9 @@ final class FakeClients implements ClientSampler {
     <S extends Step, M extends Record> Outcome poll(StepHandler<S, M> handler, S step, long afterSeconds) {
         JsonStepMemory stepMemory = new JsonStepMemory(memory);
         Outcome outcome = handler.advance(
-                step, contextAfter(afterSeconds), stepMemory.deserialize(handler.memoryType()).orElseThrow());
+                step,
+                contextAfter(afterSeconds),
+                stepMemory.deserialize(handler.memoryType()).orElseThrow());
         memory = outcome instanceof Outcome.Done ? Optional.empty() : stepMemory.currentJson();
         return outcome;
     }

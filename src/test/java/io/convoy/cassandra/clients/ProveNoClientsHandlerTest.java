@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class ProveNoClientsHandlerTest {
 
-    private static final ProveNoClients MOVED = new ProveNoClients(OLD_DATACENTER, Duration.ofMinutes(10), Optional.of(true));
+    private static final ProveNoClients MOVED =
+            new ProveNoClients(OLD_DATACENTER, Duration.ofMinutes(10), Optional.of(true));
     private static final ProveNoClients STANDSTILL = new ProveNoClients(OLD_DATACENTER, Duration.ofSeconds(10));
 
     private final FakeClients cluster = new FakeClients();

@@ -83,7 +83,8 @@ class CassandraModelTest {
     }
 
     private static Function<Random, ModelWorld> worlds(Cluster cluster, Topology ring) {
-        ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("acme", cluster, Optional.of(ring));
+        ChangePlan plan =
+                new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("acme", cluster, Optional.of(ring));
         return random -> new CassandraWorld(cluster, ring, plan);
     }
 }

@@ -80,9 +80,9 @@ final class CassandraWorld implements ModelWorld {
         this.cluster = cluster;
         topology.members().forEach(member -> ring.nodes.add(new Node(member.address(), member.datacenter())));
         topology.keyspaces().forEach(keyspace -> ring.keyspaces.put(keyspace.name(), keyspace.replication()));
-        listUserKeyspaces()
-                .forEach(keyspace ->
-                        ring.write(keyspace, ring.nodes.get(0)).holders.addAll(ring.listReplicatingDatacenters(keyspace)));
+        listUserKeyspaces().forEach(keyspace -> ring.write(keyspace, ring.nodes.get(0))
+                .holders
+                .addAll(ring.listReplicatingDatacenters(keyspace)));
     }
 
     @Override
@@ -190,7 +190,8 @@ final class CassandraWorld implements ModelWorld {
             case 2 -> extendReplication(keyspace, node);
             case 3, 4 -> writeLate(keyspace, node, "hinted") + ", and " + killNeighbour(node);
             default ->
-                writeLate(keyspace, node, pickRandom(List.of("replicated", "hinted", "abandoned", "forgotten"), random));
+                writeLate(
+                        keyspace, node, pickRandom(List.of("replicated", "hinted", "abandoned", "forgotten"), random));
         };
     }
 
@@ -215,7 +216,8 @@ final class CassandraWorld implements ModelWorld {
     private String createKeyspace(Node node, boolean isSimple) {
         String name = "late" + ring.keyspaces.size();
         ring.keyspaces.put(
-                name, isSimple ? TestClusters.simpleReplication(1) : TestClusters.perDatacenter(node.peer.datacenter(), 1));
+                name,
+                isSimple ? TestClusters.simpleReplication(1) : TestClusters.perDatacenter(node.peer.datacenter(), 1));
         ring.write(name, node);
         return name + " is created in " + node.peer.datacenter();
     }
@@ -223,8 +225,9 @@ final class CassandraWorld implements ModelWorld {
     /** Simulates another team that adds replicas in a datacenter that the plan does not touch, and writes there. */
     private String extendReplication(String keyspace, Node node) {
         String datacenter = node.peer.datacenter();
-        if (PlanQueries.findSteps(plan, VerifyDatacenter.class).anyMatch(step -> List.of(step.source(), step.datacenter())
-                        .contains(datacenter))
+        if (PlanQueries.findSteps(plan, VerifyDatacenter.class)
+                        .anyMatch(step ->
+                                List.of(step.source(), step.datacenter()).contains(datacenter))
                 || !ring.replication(keyspace).isPerDatacenter()) {
             return "none";
         }
@@ -274,7 +277,8 @@ final class CassandraWorld implements ModelWorld {
                 .forEach(Node::restart);
         if (random.nextBoolean()) {
             ring.deliverHints();
-            listUserKeyspaces().forEach(keyspace -> ring.copyWrites(keyspace, ring.listReplicatingDatacenters(keyspace)));
+            listUserKeyspaces()
+                    .forEach(keyspace -> ring.copyWrites(keyspace, ring.listReplicatingDatacenters(keyspace)));
         }
         if (random.nextBoolean()) {
             // The owners drop the keyspaces that they created during the run.

@@ -22,7 +22,8 @@ public final class FastClock {
         return new StepHandler<>() {
             @Override
             public Outcome advance(S step, StepContext realContext, StepMemory<M> memory) {
-                Instant now = origin.plus(Duration.between(origin, realContext.now()).multipliedBy(SPEED));
+                Instant now =
+                        origin.plus(Duration.between(origin, realContext.now()).multipliedBy(SPEED));
                 return handler.advance(
                         step,
                         new StepContext(

@@ -8,8 +8,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.base.StepId;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
 import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
 import io.convoy.cassandra.marks.NodeHintCounts;
 import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.preflight.CassandraRig;
@@ -64,7 +64,8 @@ public final class GuardScenarios {
     private final VerifyDatacenterHandler comparisonHandler;
     private final DeletionGuard[] guards;
 
-    public GuardScenarios(CassandraRig rig, LabCluster source, LabCluster target, StepHandler<SetReplication, ?> replicationHandler) {
+    public GuardScenarios(
+            CassandraRig rig, LabCluster source, LabCluster target, StepHandler<SetReplication, ?> replicationHandler) {
         ComparisonBaselines baselines = new InMemoryComparisonBaselines();
         this.rig = rig;
         this.source = source;
@@ -77,7 +78,10 @@ public final class GuardScenarios {
                 UnreachableException.class::isInstance);
         this.comparisonHandler = new VerifyDatacenterHandler(rig.connections(), baselines);
         GuardClusterAccess clusterAccess = new LiveGuardClusterAccess(
-                rig.connections(), comparisonHandler, new RepairKeyspaceHandler(rig.connections()), run -> Integer.MAX_VALUE);
+                rig.connections(),
+                comparisonHandler,
+                new RepairKeyspaceHandler(rig.connections()),
+                run -> Integer.MAX_VALUE);
         this.guards = new DeletionGuard[] {
             new ConversionGuard(clusterAccess),
             new DatacenterUseGuard(clusterAccess),
@@ -103,11 +107,13 @@ public final class GuardScenarios {
         executeWrite(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
         driver.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS));
 
-        assertThat(driver.pollUntil(clock.wrap(comparisonHandler), comparisonStep("tallies", true), GuardScenarios::hasStopped))
+        assertThat(driver.pollUntil(
+                        clock.wrap(comparisonHandler), comparisonStep("tallies", true), GuardScenarios::hasStopped))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("1 row of tallies.t"));
         Position withdrawal = new Position(buildPlan("tallies"), 3, Direction.FORWARD);
-        assertThat(listObjectionNames(pollUntil(withdrawal, GuardScenarios::hasStopped))).containsExactly("keyspace:tallies@dc_old");
+        assertThat(listObjectionNames(pollUntil(withdrawal, GuardScenarios::hasStopped)))
+                .containsExactly("keyspace:tallies@dc_old");
         assertThat(readReplication("tallies")).isEqualTo(BOTH_DATACENTERS);
 
         Waiver.save(
@@ -119,7 +125,8 @@ public final class GuardScenarios {
     }
 
     public void createAKeyspaceThatNoStepMoves() {
-        changeSchema("CREATE KEYSPACE sudden WITH replication = " + Cql.formatReplication(BOTH_DATACENTERS.withoutDatacenter(NEW)));
+        changeSchema("CREATE KEYSPACE sudden WITH replication = "
+                + Cql.formatReplication(BOTH_DATACENTERS.withoutDatacenter(NEW)));
         for (int index : List.of(2, 4)) {
             Position position = new Position(buildPlan("busy"), index, Direction.FORWARD);
             StepContext context = new StepContext(
@@ -143,7 +150,8 @@ public final class GuardScenarios {
                     .isEqualTo(index == 4);
         }
         // An older plan may still name a datacenter that no longer exists.
-        driver.completeStep(replicationHandler, new SetReplication("sudden", BOTH_DATACENTERS.withReplicas("analytics", 1)));
+        driver.completeStep(
+                replicationHandler, new SetReplication("sudden", BOTH_DATACENTERS.withReplicas("analytics", 1)));
         assertThat(readReplication("sudden")).isEqualTo(BOTH_DATACENTERS);
     }
 
@@ -155,7 +163,8 @@ public final class GuardScenarios {
         changeSchema("CREATE KEYSPACE legacy WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
         changeSchema("CREATE TABLE legacy.t (id int PRIMARY KEY)");
         IntStream.range(0, 50)
-                .forEach(id -> executeWrite(oldNode, "INSERT INTO legacy.t (id) VALUES (" + id + ")", ConsistencyLevel.ALL));
+                .forEach(id ->
+                        executeWrite(oldNode, "INSERT INTO legacy.t (id) VALUES (" + id + ")", ConsistencyLevel.ALL));
         driver.completeStep(
                 replicationHandler,
                 new SetReplication("legacy", new Replication(Replication.SIMPLE, Map.of("replication_factor", 2))));
@@ -191,7 +200,8 @@ public final class GuardScenarios {
         }
 
         pollUntil(undo, Outcome.Done.class::isInstance);
-        assertThat(rig.readIds("carts.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(1);
+        assertThat(rig.readIds("carts.t", oldNode, ConsistencyLevel.LOCAL_QUORUM))
+                .containsExactly(1);
         await("a delivered hint is counted")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> NodeHintCounts.takeSnapshot(
@@ -207,7 +217,11 @@ public final class GuardScenarios {
 
     private void awaitOldNode(boolean isUp) {
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> rig.clusterConnections().storageService(newNode).liveNodes().contains(oldNode) == isUp);
+                .until(() -> rig.clusterConnections()
+                                .storageService(newNode)
+                                .liveNodes()
+                                .contains(oldNode)
+                        == isUp);
     }
 
     private void createComparedKeyspace(String keyspace) {
@@ -229,24 +243,32 @@ public final class GuardScenarios {
         executeWrite(newNode, "INSERT INTO shop.t (id) VALUES (2)", ConsistencyLevel.LOCAL_QUORUM);
         TestJmx.setAttribute(newNode, "StorageProxy", "HintedHandoffEnabled", true);
 
-        assertThat(listObjectionNames(pollUntil(undo, GuardScenarios::hasStopped))).containsExactly("keyspace:shop@dc_new");
-        assertThat(listObjectionNames(pollUntil(new Position(undo.plan(), 3, Direction.FORWARD), GuardScenarios::hasStopped)))
+        assertThat(listObjectionNames(pollUntil(undo, GuardScenarios::hasStopped)))
+                .containsExactly("keyspace:shop@dc_new");
+        assertThat(listObjectionNames(
+                        pollUntil(new Position(undo.plan(), 3, Direction.FORWARD), GuardScenarios::hasStopped)))
                 .containsExactly("node:" + oldNode);
-        assertThat(driver.pollUntil(replicationHandler, new SetReplication("shop", BOTH_DATACENTERS.withoutDatacenter(OLD)), GuardScenarios::hasStopped)
+        assertThat(driver.pollUntil(
+                                replicationHandler,
+                                new SetReplication("shop", BOTH_DATACENTERS.withoutDatacenter(OLD)),
+                                GuardScenarios::hasStopped)
                         .toString())
                 .as("a node that was shut down cleanly")
                 .contains("Start " + oldNode, "nodetool removenode");
 
         source.startNode(source.nodes().get(0));
         awaitOldNode(true);
-        assertThat(listObjectionNames(pollUntil(undo, outcome -> outcome.toString().contains("1 row of shop.t"))))
+        assertThat(listObjectionNames(
+                        pollUntil(undo, outcome -> outcome.toString().contains("1 row of shop.t"))))
                 .containsExactly("keyspace:shop@dc_new");
         assertThat(readReplication("shop")).isEqualTo(BOTH_DATACENTERS);
 
-        driver.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("shop", List.of(OLD, NEW)));
+        driver.completeStep(
+                new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("shop", List.of(OLD, NEW)));
         pollUntil(undo, Outcome.Done.class::isInstance);
         assertThat(readReplication("shop")).isEqualTo(BOTH_DATACENTERS.withoutDatacenter(NEW));
-        assertThat(rig.readIds("shop.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(2);
+        assertThat(rig.readIds("shop.t", oldNode, ConsistencyLevel.LOCAL_QUORUM))
+                .containsExactly(2);
     }
 
     public void withdrawAnUnchangedKeyspace() {
@@ -269,7 +291,8 @@ public final class GuardScenarios {
 
     private ChangePlan buildPlan(String keyspace) {
         return buildPlan(
-                draft(new SetReplication(keyspace, BOTH_DATACENTERS)).undoneBy(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(NEW)), ""),
+                draft(new SetReplication(keyspace, BOTH_DATACENTERS))
+                        .undoneBy(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(NEW)), ""),
                 draft(comparisonStep(keyspace, false)),
                 draft(new PointOfNoReturn("")),
                 draft(new SetReplication(keyspace, BOTH_DATACENTERS.withoutDatacenter(OLD))),
@@ -305,7 +328,8 @@ public final class GuardScenarios {
     }
 
     private Replication readReplication(String keyspace) {
-        return SchemaReader.readReplication(rig.clusterConnections().connectToAnyNode(), keyspace).orElseThrow();
+        return SchemaReader.readReplication(rig.clusterConnections().connectToAnyNode(), keyspace)
+                .orElseThrow();
     }
 
     private void changeSchema(String statement) {
@@ -329,6 +353,9 @@ public final class GuardScenarios {
         rig.clusterConnections()
                 .jmxNode(node)
                 .call(beans -> String.valueOf(beans.invoke(
-                        StorageService.toObjectName("org.apache.cassandra." + bean), operation, new Object[0], new String[0])));
+                        StorageService.toObjectName("org.apache.cassandra." + bean),
+                        operation,
+                        new Object[0],
+                        new String[0])));
     }
 }

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.guards;
 
 import io.convoy.base.RunId;
-import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
-import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.marks.ComparisonBaselines;
+import io.convoy.cassandra.marks.HintLossSnapshot;
+import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
 import io.convoy.cassandra.marks.RepairBaseline;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -112,7 +112,8 @@ final class SimulatedCassandra implements GuardClusterAccess {
     Write write(String keyspace, Node coordinator) {
         Write write = new Write(keyspace, coordinator);
         write.holders.add(coordinator.peer.datacenter());
-        coordinator.coordinatedWrites.merge(HintLossSnapshot.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
+        coordinator.coordinatedWrites.merge(
+                HintLossSnapshot.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
         writes.add(write);
         return write;
     }
@@ -157,7 +158,9 @@ final class SimulatedCassandra implements GuardClusterAccess {
         for (Write write : listWrites(keyspace)) {
             write.isUnrepaired = false;
             if (!Collections.disjoint(write.holders, datacenters)) {
-                listReplicatingDatacenters(keyspace).stream().filter(datacenters::contains).forEach(write.holders::add);
+                listReplicatingDatacenters(keyspace).stream()
+                        .filter(datacenters::contains)
+                        .forEach(write.holders::add);
             }
         }
     }
@@ -200,8 +203,8 @@ final class SimulatedCassandra implements GuardClusterAccess {
                     .filter(candidate -> candidate.coordinator.equals(node))
                     .toList()) {
                 if (write.isHintListed) {
-                    write.hintedFor.forEach(
-                            hintedDatacenter -> listNodes(hintedDatacenter).forEach(replica -> pendingReplicas.add(replica.peer.address())));
+                    write.hintedFor.forEach(hintedDatacenter -> listNodes(hintedDatacenter)
+                            .forEach(replica -> pendingReplicas.add(replica.peer.address())));
                 }
                 write.isHintListed = true;
             }
@@ -255,7 +258,9 @@ final class SimulatedCassandra implements GuardClusterAccess {
         boolean differs = step.keyspaces().stream()
                 .flatMap(keyspace -> listWrites(keyspace).stream())
                 .anyMatch(write -> write.holders.contains(step.source()) != write.holders.contains(step.datacenter()));
-        return differs ? Outcome.retry("rows differ") : beginProof(step, List.of(step.source(), step.datacenter()), context);
+        return differs
+                ? Outcome.retry("rows differ")
+                : beginProof(step, List.of(step.source(), step.datacenter()), context);
     }
 
     @Override

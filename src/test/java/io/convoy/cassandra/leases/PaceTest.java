@@ -16,14 +16,17 @@ class PaceTest {
 
     @Test
     void whileClientsAreServedAsUsualNothingIsChanged() {
-        assertThat(StreamRateTarget.of(Optional.empty(), CALM).computeLimits(USUAL)).isEqualTo(USUAL);
+        assertThat(StreamRateTarget.of(Optional.empty(), CALM).computeLimits(USUAL))
+                .isEqualTo(USUAL);
     }
 
     @Test
     void whileTheyWaitNodesSendHalfAsFastAndThenAQuarter() {
-        assertThat(StreamRateTarget.of(Optional.empty(), new AdaptiveConcurrencyLimit(2, true)).computeLimits(USUAL))
+        assertThat(StreamRateTarget.of(Optional.empty(), new AdaptiveConcurrencyLimit(2, true))
+                        .computeLimits(USUAL))
                 .isEqualTo(Map.of(ACROSS, 12.0, GENERAL, 24.0));
-        assertThat(StreamRateTarget.of(Optional.empty(), new AdaptiveConcurrencyLimit(1, true)).computeLimits(USUAL))
+        assertThat(StreamRateTarget.of(Optional.empty(), new AdaptiveConcurrencyLimit(1, true))
+                        .computeLimits(USUAL))
                 .isEqualTo(Map.of(ACROSS, 6.0, GENERAL, 24.0));
     }
 
@@ -41,7 +44,8 @@ class PaceTest {
 
     @Test
     void nodesWithoutALimitGetOneWhenClientsWait() {
-        assertThat(StreamRateTarget.of(Optional.empty(), new AdaptiveConcurrencyLimit(2, true)).computeLimits(Map.of(ACROSS, 0.0, GENERAL, 0.0)))
+        assertThat(StreamRateTarget.of(Optional.empty(), new AdaptiveConcurrencyLimit(2, true))
+                        .computeLimits(Map.of(ACROSS, 0.0, GENERAL, 0.0)))
                 .isEqualTo(Map.of(ACROSS, 12.0, GENERAL, 0.0));
     }
 }

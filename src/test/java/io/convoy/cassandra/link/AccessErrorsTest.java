@@ -142,7 +142,8 @@ class AccessErrorsTest {
         assertThat(catchThrowable(clusterConnections::connectToAnyNode))
                 .hasMessageContaining("CQL of " + endpoint)
                 .hasMessageContaining(words);
-        assertThat(catchThrowable(() -> clusterConnections.storageService(endpoint.host()).operationMode()))
+        assertThat(catchThrowable(
+                        () -> clusterConnections.storageService(endpoint.host()).operationMode()))
                 .hasMessageContaining("JMX of " + endpoint.host())
                 .hasMessageContaining(words);
     }

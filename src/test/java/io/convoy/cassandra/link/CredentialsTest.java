@@ -30,7 +30,8 @@ class CredentialsTest {
     void aLoginIsReadFromAFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("cql"), "cassandra:secret\n");
 
-        assertThat(credentials.resolveLogin(new SecretReference("file:" + file))).isEqualTo(new Login("cassandra", "secret"));
+        assertThat(credentials.resolveLogin(new SecretReference("file:" + file)))
+                .isEqualTo(new Login("cassandra", "secret"));
     }
 
     @Test

@@ -22,7 +22,11 @@ public final class DamagedFile implements AutoCloseable {
 
     /** Corrupts the keyspace's first data file on the given node. */
     public static DamagedFile damageFirstFile(CassandraRig rig, String address, String keyspace) {
-        Path keyspaceDirectory = Path.of(rig.clusterConnections().storageService(address).dataDirectories().get(0)).resolve(keyspace);
+        Path keyspaceDirectory = Path.of(rig.clusterConnections()
+                        .storageService(address)
+                        .dataDirectories()
+                        .get(0))
+                .resolve(keyspace);
         try (Stream<Path> files = Files.walk(keyspaceDirectory)) {
             return new DamagedFile(files.filter(path -> path.toString().endsWith("-Data.db"))
                     .sorted()

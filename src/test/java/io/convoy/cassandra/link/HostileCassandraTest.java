@@ -44,8 +44,8 @@ class HostileCassandraTest {
         try (HostileServer server = new HostileServer(manner);
                 ClusterConnections clusterConnections = connections.openForDiscovery(cluster(server.port()))) {
             Endpoint there = new Endpoint("127.0.0.1", server.port());
-            assertTimeoutPreemptively(
-                    SOON, () -> assertThatThrownBy(() -> clusterConnections.cqlNode(there)).isInstanceOf(UnreachableException.class));
+            assertTimeoutPreemptively(SOON, () -> assertThatThrownBy(() -> clusterConnections.cqlNode(there))
+                    .isInstanceOf(UnreachableException.class));
         }
     }
 

@@ -22,12 +22,14 @@ class LoginsTest {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("CONVOY_CASSANDRA_PASSWORD", "own:word", "ORDERS_CQL", "customer:word");
 
-    private final CassandraLogins logins =
-            new CassandraLogins(new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN));
+    private final CassandraLogins logins = new CassandraLogins(
+            new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN));
 
     @Test
     void convoysOwnSuperuserIsNotShownToAStranger() {
-        assertThat(logins.listCqlLogins(cluster(Optional.empty()))).extracting(Login::user).containsExactly("convoy_admin");
+        assertThat(logins.listCqlLogins(cluster(Optional.empty())))
+                .extracting(Login::user)
+                .containsExactly("convoy_admin");
         assertThat(logins.listUntrustedLogins(cluster(Optional.empty())))
                 .extracting(Login::user)
                 .containsExactly("anonymous");
@@ -39,7 +41,9 @@ class LoginsTest {
     @Test
     void anImportAloneDoesNotGetConvoysOwnSuperuserTold() {
         CassandraLogins unapproved = new CassandraLogins(
-                new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN), name -> false);
+                new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)),
+                new CassandraLogins.OwnRole("convoy_admin", OWN),
+                name -> false);
 
         assertThat(unapproved.listCqlLogins(cluster(Optional.of(new SecretReference("env:ORDERS_CQL")))))
                 .extracting(Login::user)

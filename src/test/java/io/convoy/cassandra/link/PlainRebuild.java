@@ -22,7 +22,8 @@ public record PlainRebuild(CassandraRig rig, String keyspace) {
     /** Rebuilds one node from the replicas in its own rack, and waits for the end. */
     public void rebuildNode(String address) {
         new CassandraJmxOperations(address)
-                .withStaticReplicaOrder(() -> rig.clusterConnections().jmxNode(address).call(this::invokeRebuild));
+                .withStaticReplicaOrder(
+                        () -> rig.clusterConnections().jmxNode(address).call(this::invokeRebuild));
     }
 
     /** Starts a rebuild on one node, and returns while the node is streaming. */
@@ -31,7 +32,8 @@ public record PlainRebuild(CassandraRig rig, String keyspace) {
     }
 
     private Future<Optional<String>> awaitStreaming(String address) {
-        Future<Optional<String>> result = rig.clusterConnections().jmxNode(address).startOperation(this::invokeRebuild);
+        Future<Optional<String>> result =
+                rig.clusterConnections().jmxNode(address).startOperation(this::invokeRebuild);
         RebuildStreams streams = new RebuildStreams(rig, address);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> result.isDone() || streams.findRunning().isPresent());

@@ -47,8 +47,9 @@ public record RebuildTableFixture(CassandraRig rig, LabCluster source) {
     public void createKeyspace(String keyspace, int replicas) {
         rig.clusterConnections()
                 .connectToAnyNode()
-                .executeSchemaChange("CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', '"
-                        + TestLab.SOURCE.datacenter() + "': " + replicas + "}");
+                .executeSchemaChange(
+                        "CREATE KEYSPACE " + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', '"
+                                + TestLab.SOURCE.datacenter() + "': " + replicas + "}");
         createTable(keyspace);
     }
 
@@ -63,12 +64,15 @@ public record RebuildTableFixture(CassandraRig rig, LabCluster source) {
                         + " WITH read_repair = 'NONE' AND compression = {'enabled': false}");
         SchemaAgreement agreement = new SchemaAgreement(rig.connections());
         await().atMost(Duration.ofMinutes(1)).until(() -> agreement
-                .findDisagreement(rig.clusterConnections(), Ring.read(rig.clusterConnections().connectToAnyNode()))
+                .findDisagreement(
+                        rig.clusterConnections(),
+                        Ring.read(rig.clusterConnections().connectToAnyNode()))
                 .isEmpty());
     }
 
     public void dropKeyspaces() {
-        KEYSPACES.forEach(keyspace -> rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE IF EXISTS " + keyspace));
+        KEYSPACES.forEach(keyspace ->
+                rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE IF EXISTS " + keyspace));
     }
 
     public void loseWritesOnTheThirdNode(List<String> keyspaces) {
@@ -77,7 +81,8 @@ public record RebuildTableFixture(CassandraRig rig, LabCluster source) {
         thirdNode.stop();
         keyspaces.forEach(keyspace -> writeRows(keyspace, 0, STALE_ROWS, 8));
         source.startNode(thirdNode);
-        assertThat(rig.readLocalIds(keyspaces.get(0) + ".t", thirdNode.address())).isEmpty();
+        assertThat(rig.readLocalIds(keyspaces.get(0) + ".t", thirdNode.address()))
+                .isEmpty();
     }
 
     public void setHintedHandoff(boolean enabled) {

@@ -40,7 +40,9 @@ public final class RequestCountScenario {
                     .cqlNode(address)
                     .executeSchemaChange("CREATE KEYSPACE " + keyspace
                             + " WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': " + replicas + "}");
-            rig.clusterConnections().cqlNode(address).executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
+            rig.clusterConnections()
+                    .cqlNode(address)
+                    .executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
         }
 
         assertThat(listUsedLevels(measureUsage(() -> new TopologyObserver(rig.connections()).observe(rig.cluster()))))
@@ -82,7 +84,8 @@ public final class RequestCountScenario {
         return Map.of(
                 address,
                 RequestMetrics.readCounts(
-                        rig.clusterConnections().jmxNode(address), new NodeLocalTables(rig.clusterConnections().cqlNode(address))));
+                        rig.clusterConnections().jmxNode(address),
+                        new NodeLocalTables(rig.clusterConnections().cqlNode(address))));
     }
 
     private void execute(String query, ConsistencyLevel level, ConsistencyLevel serial) {

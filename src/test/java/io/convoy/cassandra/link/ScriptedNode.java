@@ -30,7 +30,8 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
         Function<Login, CqlNode> failingLogin = login -> {
             throw new UnreachableException("no other login is possible");
         };
-        return new NodeLocalTables(new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, failingLogin));
+        return new NodeLocalTables(
+                new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, failingLogin));
     }
 
     public StorageService jmx() {
@@ -38,7 +39,8 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
             throw new IOException("no JMX");
         };
         TlsContexts contexts = new TlsContexts(reference -> Optional.empty());
-        NodeSockets sockets = new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), failingSockets, contexts);
+        NodeSockets sockets =
+                new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), failingSockets, contexts);
         JmxNode.JmxTarget target = new JmxNode.JmxTarget(ENDPOINT.host(), sockets, Optional.empty());
         return new StorageService(new JmxNode(target, threads, Timeouts.DEFAULT));
     }
@@ -55,7 +57,8 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
     }
 
     private static <T> T createStub(Class<T> type, StubBehavior behavior) {
-        InvocationHandler handler = (proxy, method, arguments) -> behavior.respondTo(arguments == null ? "" : arguments[0]);
+        InvocationHandler handler =
+                (proxy, method, arguments) -> behavior.respondTo(arguments == null ? "" : arguments[0]);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

@@ -14,12 +14,15 @@ public final class InMemoryComparisonBaselines implements ComparisonBaselines {
     private final Map<List<String>, HintLossSnapshot> snapshots = new ConcurrentHashMap<>();
 
     @Override
-    public Optional<HintLossSnapshot> findOldestBaseline(ClusterName cluster, String datacenter, Set<String> keyspaces) {
+    public Optional<HintLossSnapshot> findOldestBaseline(
+            ClusterName cluster, String datacenter, Set<String> keyspaces) {
         List<HintLossSnapshot> storedSnapshots = keyspaces.stream()
                 .flatMap(keyspace ->
                         Optional.ofNullable(snapshots.get(List.of(cluster.value(), datacenter, keyspace))).stream())
                 .toList();
-        return storedSnapshots.size() == keyspaces.size() ? storedSnapshots.stream().min(Comparator.comparing(HintLossSnapshot::at)) : Optional.empty();
+        return storedSnapshots.size() == keyspaces.size()
+                ? storedSnapshots.stream().min(Comparator.comparing(HintLossSnapshot::at))
+                : Optional.empty();
     }
 
     @Override

@@ -42,9 +42,12 @@ class MarkStoreTest {
         baselines.saveBaseline(CLUSTER, "new", Set.of("shop", "billing"), late);
         baselines.saveBaseline(CLUSTER, "new", Set.of("shop"), early);
 
-        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("shop", "billing"))).hasValue(early);
-        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("billing"))).hasValue(late);
-        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("billing", "other"))).isEmpty();
+        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("shop", "billing")))
+                .hasValue(early);
+        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("billing")))
+                .hasValue(late);
+        assertThat(baselines.findOldestBaseline(CLUSTER, "new", Set.of("billing", "other")))
+                .isEmpty();
     }
 
     @Test

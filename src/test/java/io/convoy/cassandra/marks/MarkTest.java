@@ -12,7 +12,8 @@ class MarkTest {
 
     @Test
     void theCountsOfALostNodeHideNoLaterEventOnAnotherOne() {
-        HintLossSnapshot before = mark(Map.of("lost", 1L, "other", 1L), 0).withoutNodes(List.of("lost"), List.of("10.0.0.1"));
+        HintLossSnapshot before =
+                mark(Map.of("lost", 1L, "other", 1L), 0).withoutNodes(List.of("lost"), List.of("10.0.0.1"));
         HintLossSnapshot now = mark(Map.of("other", 1L), 0);
 
         assertThat(now.hasNoWritesSince(before, "old", "shop")).isFalse();

@@ -25,7 +25,10 @@ class AllowanceTest {
         concurrencyLimit = concurrencyLimit.adjustToLatency(USUAL, taking(60));
         assertThat(concurrencyLimit).isEqualTo(new AdaptiveConcurrencyLimit(4, true));
 
-        concurrencyLimit = concurrencyLimit.adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60)).adjustToLatency(USUAL, taking(60));
+        concurrencyLimit = concurrencyLimit
+                .adjustToLatency(USUAL, taking(60))
+                .adjustToLatency(USUAL, taking(60))
+                .adjustToLatency(USUAL, taking(60));
         assertThat(concurrencyLimit).isEqualTo(new AdaptiveConcurrencyLimit(1, true));
     }
 
@@ -33,14 +36,19 @@ class AllowanceTest {
     void waitsThatNobodyNoticesAndAHandfulOfRequestsSayNothing() {
         RequestTotals quick = new RequestTotals(1_000, 1_000 * 200);
 
-        assertThat(AdaptiveConcurrencyLimit.INITIAL.adjustToLatency(quick, taking(20)).isLatencyHigh()).isFalse();
+        assertThat(AdaptiveConcurrencyLimit.INITIAL
+                        .adjustToLatency(quick, taking(20))
+                        .isLatencyHigh())
+                .isFalse();
         assertThat(AdaptiveConcurrencyLimit.INITIAL.adjustToLatency(USUAL, new RequestTotals(5, 5_000_000)))
                 .isEqualTo(AdaptiveConcurrencyLimit.INITIAL);
     }
 
     @Test
     void whenClientsHaveGoneTheWorkComesBackToWhereItBegan() {
-        assertThat(new AdaptiveConcurrencyLimit(3, true).adjustToLatency(USUAL, RequestTotals.NONE).adjustToLatency(USUAL, RequestTotals.NONE))
+        assertThat(new AdaptiveConcurrencyLimit(3, true)
+                        .adjustToLatency(USUAL, RequestTotals.NONE)
+                        .adjustToLatency(USUAL, RequestTotals.NONE))
                 .isEqualTo(AdaptiveConcurrencyLimit.INITIAL);
     }
 

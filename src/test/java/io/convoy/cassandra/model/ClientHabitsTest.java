@@ -14,7 +14,8 @@ class ClientHabitsTest {
 
     @Test
     void onlyWhatCameBetweenTwoSamplesCounts() {
-        ClientConsistencyUsage clientUsage = between(Map.of("Read-QUORUM", 1_000L), Map.of("Read-QUORUM", 1_005L, "Write-QUORUM", 1L));
+        ClientConsistencyUsage clientUsage =
+                between(Map.of("Read-QUORUM", 1_000L), Map.of("Read-QUORUM", 1_005L, "Write-QUORUM", 1L));
 
         assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.QUORUM)).containsExactly(Map.entry("n1", 12L));
         assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.ALL)).isEmpty();
@@ -87,8 +88,10 @@ class ClientHabitsTest {
                         4L));
 
         assertThat(clientUsage.requestsPerMinute(CrossDatacenterLevel.SERIAL)).isNotEmpty();
-        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).isEmpty();
-        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.QUORUM)).isEmpty();
+        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL))
+                .isEmpty();
+        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.QUORUM))
+                .isEmpty();
         assertThat(clientUsage.excludingTools(REAPER).transactionKeyspaces()).isEmpty();
     }
 
@@ -97,7 +100,8 @@ class ClientHabitsTest {
         ClientConsistencyUsage clientUsage =
                 between(Map.of(), Map.of("Write-SERIAL", 50L, "Prepare/reaper_db", 4L, "Prepare/shop", 46L));
 
-        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL)).containsExactly(Map.entry("n1", 92L));
+        assertThat(clientUsage.excludingTools(REAPER).requestsPerMinute(CrossDatacenterLevel.SERIAL))
+                .containsExactly(Map.entry("n1", 92L));
     }
 
     @Test
@@ -115,7 +119,8 @@ class ClientHabitsTest {
                 Map.of(),
                 new RequestCounts.AuthReadSettings("LOCAL_QUORUM", "EACH_QUORUM", true));
 
-        assertThat(counts.countAtLevel(CrossDatacenterLevel.QUORUM, KnownTools.NONE)).isZero();
+        assertThat(counts.countAtLevel(CrossDatacenterLevel.QUORUM, KnownTools.NONE))
+                .isZero();
     }
 
     @Test
@@ -126,7 +131,8 @@ class ClientHabitsTest {
                 RequestCounts.AuthReadSettings.DEFAULT);
         RequestCounts now = new RequestCounts(Map.of("Read-ONE", 11L, "Read/system", 11L));
 
-        assertThat(now.minus(earlier).countAtLevel(CrossDatacenterLevel.ONE, KnownTools.NONE)).isZero();
+        assertThat(now.minus(earlier).countAtLevel(CrossDatacenterLevel.ONE, KnownTools.NONE))
+                .isZero();
     }
 
     @Test

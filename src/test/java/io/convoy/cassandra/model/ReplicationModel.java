@@ -46,7 +46,9 @@ public final class ReplicationModel {
         }
         if (change.keyspace().equals("system_auth") && replication.isPerDatacenter()) {
             for (String activeDatacenter : nodeCounts.keySet()) {
-                require(replication.replicasIn(activeDatacenter) > 0, activeDatacenter + " has active nodes and must be in system_auth");
+                require(
+                        replication.replicasIn(activeDatacenter) > 0,
+                        activeDatacenter + " has active nodes and must be in system_auth");
             }
         }
         keyspaces.put(change.keyspace(), replication);
@@ -59,7 +61,9 @@ public final class ReplicationModel {
                 .mapToInt(replication -> replication.replicasIn(leaveStep.datacenter()))
                 .max()
                 .orElse(0);
-        require(leaveStep.force() || remainingNodes >= requiredNodes, "Not enough live nodes to maintain replication factor");
+        require(
+                leaveStep.force() || remainingNodes >= requiredNodes,
+                "Not enough live nodes to maintain replication factor");
         nodeCounts.put(leaveStep.datacenter(), remainingNodes);
         nodeCounts.values().removeIf(count -> count == 0);
     }

@@ -22,7 +22,8 @@ class SoftwareTest {
     })
     void whatIsNoCassandraThatConvoyMovesIsNamed(
             String host, String release, String name, String column, String table, String keyspace, String words) {
-        DatabaseIdentity software = new DatabaseIdentity(host, release, name, Set.of(column), Set.of(table), Set.of(keyspace));
+        DatabaseIdentity software =
+                new DatabaseIdentity(host, release, name, Set.of(column), Set.of(table), Set.of(keyspace));
 
         assertThat(software.findUnsupportedReason())
                 .hasValueSatisfying(objection -> assertThat(objection).contains(words));

@@ -14,13 +14,13 @@ import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Environment;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.Cutover;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
-import io.convoy.inventory.model.MigrationTarget;
-import io.convoy.inventory.model.MigrationTarget.Cutover;
-import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.plan.model.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,8 @@ public final class TestClusters {
             new PlanningPolicy("convoy_admin", new SecretReference("env:CONVOY_CASSANDRA_PASSWORD"), WorkRates.DEFAULT);
 
     /** The usage when no client uses a consistency level that counts replicas in several datacenters. */
-    public static final ClientConsistencyUsage NO_CLIENT_USAGE = new ClientConsistencyUsage(Duration.ofMinutes(1), Map.of(), Map.of());
+    public static final ClientConsistencyUsage NO_CLIENT_USAGE =
+            new ClientConsistencyUsage(Duration.ofMinutes(1), Map.of(), Map.of());
 
     private static final Access ACCESS =
             new Access(List.of(new Endpoint("127.0.1.1", 9042)), Optional.empty(), Optional.empty());

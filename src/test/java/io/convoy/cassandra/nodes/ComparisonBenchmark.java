@@ -13,8 +13,8 @@ import com.sun.management.OperatingSystemMXBean;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.rows.RowComparison;
-import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.rows.SubrangeProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
@@ -51,7 +51,8 @@ class ComparisonBenchmark {
         LabAccounts.createRoles(source, OLD.datacenter());
         target.start();
         try (CassandraRig rig = new CassandraRig(OLD.cluster(), OLD.addresses());
-                CqlSession session = TestCql.openSession(LabAccounts.operatorLogin(OLD.addresses(), OLD.datacenter()))) {
+                CqlSession session =
+                        TestCql.openSession(LabAccounts.operatorLogin(OLD.addresses(), OLD.datacenter()))) {
             rig.completeStep(
                     new SetReplicationHandler(rig.connections()),
                     new SetReplication(

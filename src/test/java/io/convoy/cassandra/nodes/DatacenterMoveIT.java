@@ -14,13 +14,13 @@ import io.convoy.base.RunId;
 import io.convoy.cassandra.clients.ClientProofs;
 import io.convoy.cassandra.guards.FastClock;
 import io.convoy.cassandra.leases.InMemoryLeases;
-import io.convoy.cassandra.leases.StreamLimitProbe;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
+import io.convoy.cassandra.leases.StreamLimitProbe;
 import io.convoy.cassandra.link.DamagedFile;
-import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
+import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.marks.InMemoryComparisonBaselines;
@@ -150,7 +150,8 @@ class DatacenterMoveIT {
     void whatASecondDatacenterWouldBreakIsSeenBefore() {
         rig.clusterConnections()
                 .connectToAnyNode()
-                .executeSchemaChange("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
+                .executeSchemaChange(
+                        "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
         rig.clusterConnections().connectToAnyNode().executeSchemaChange("CREATE TABLE shop.t (id int PRIMARY KEY)");
         TopologyObserver observer = new TopologyObserver(rig.connections());
         assertThat(observer.observe(rig.cluster()).clientUsage().isKnown()).isFalse();
@@ -172,7 +173,8 @@ class DatacenterMoveIT {
                             topology -> topology.clientUsage().isKnown());
 
             assertThat(Arrays.stream(CrossDatacenterLevel.values())
-                            .filter(level -> !seen.clientUsage().requestsPerMinute(level).isEmpty()))
+                            .filter(level ->
+                                    !seen.clientUsage().requestsPerMinute(level).isEmpty()))
                     .as("levels of clients, and none of Cassandra's own")
                     .containsExactly(CrossDatacenterLevel.QUORUM);
             assertThat(new PreflightChecks(TestClusters.POLICY).collectFindings(seen, TestClusters.orders()))
@@ -213,7 +215,8 @@ class DatacenterMoveIT {
     @Test
     @Order(0)
     void aDatacenterHasDeliveredItsHintsWhenNoneWasSeenForAWhile() {
-        assertThat(rig.completeStep(new FastClock().wrap(new DeliverHintsHandler(rig.connections())), new DeliverHints(OLD)))
+        assertThat(rig.completeStep(
+                        new FastClock().wrap(new DeliverHintsHandler(rig.connections())), new DeliverHints(OLD)))
                 .singleElement()
                 .asString()
                 .contains("no hint for another node was left");
@@ -223,13 +226,15 @@ class DatacenterMoveIT {
     @Order(1)
     void aDatacenterJoinsAndKeyspacesAreReplicatedToIt() {
         rig.completeStep(
-                new EnsureSuperuserHandler(rig.connections()), new EnsureSuperuser(CassandraRig.CONVOY_ROLE, CassandraRig.CONVOY_PASSWORD));
+                new EnsureSuperuserHandler(rig.connections()),
+                new EnsureSuperuser(CassandraRig.CONVOY_ROLE, CassandraRig.CONVOY_PASSWORD));
         tables.createAll();
         tables.loseWritesOnTheThirdNode(List.of("stale"));
         foreseen = ExpectedChangesPlan.of(rig, whatIsToCome());
         startTheTargetWithAnOpenNodeAndCorrectIt();
         replicate("system_auth", Map.of(OLD, 3, NEW, 3));
-        rig.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
+        rig.completeStep(
+                new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
         Outcome verified = rig.pollUntil(
                 new VerifySettingsHandler(rig.connections()),
                 verifySettings(false),
@@ -304,14 +309,15 @@ class DatacenterMoveIT {
     @Order(2)
     void ownershipIsComputedAsCassandraDoes() {
         Map<String, String> racks = target.addresses().stream().collect(Collectors.toMap(node -> node, node -> RACK));
-        Map<String, List<Long>> tokens = Ring.readTokens(rig.clusterConnections().connectToAnyNode());
+        Map<String, List<Long>> tokens =
+                Ring.readTokens(rig.clusterConnections().connectToAnyNode());
         TreeMap<Long, String> ring = new TreeMap<>();
         racks.keySet()
                 .forEach(node -> Objects.requireNonNull(tokens.get(node)).forEach(token -> ring.put(token, node)));
         rig.clusterConnections()
                 .connectToAnyNode()
-                .executeSchemaChange("CREATE KEYSPACE halves WITH replication = {'class': 'NetworkTopologyStrategy', '" + NEW
-                        + "': 2}");
+                .executeSchemaChange("CREATE KEYSPACE halves WITH replication = {'class': 'NetworkTopologyStrategy', '"
+                        + NEW + "': 2}");
         Map<?, ?> reported = (Map<?, ?>) rig.clusterConnections()
                 .jmxNode(source.addresses().get(0))
                 .call(beans -> beans.invoke(
@@ -338,13 +344,15 @@ class DatacenterMoveIT {
     void aRoleThatIsLimitedToTheOldDatacenterGetsTheNewOneAndLosesItAgain() {
         rig.clusterConnections()
                 .connectToAnyNode()
-                .executeSchemaChange("CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
-                        + OLD + "'}");
+                .executeSchemaChange(
+                        "CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
+                                + OLD + "'}");
         CqlClientConfig billing = new CqlClientConfig(target.addresses(), NEW, "billing", "monthly");
         assertThatThrownBy(() -> TestCql.openSession(billing).close())
                 .hasStackTraceContaining("do not have access to this datacenter");
         assertThat(new PreflightChecks(TestClusters.POLICY)
-                        .collectFindings(new TopologyObserver(rig.connections()).observe(rig.cluster()), TestClusters.orders()))
+                        .collectFindings(
+                                new TopologyObserver(rig.connections()).observe(rig.cluster()), TestClusters.orders()))
                 .anyMatch(finding -> finding.subject().equals("role billing"));
 
         rig.completeStep(new ExtendRolesHandler(rig.connections()), new ExtendRoles(OLD, NEW));
@@ -383,12 +391,14 @@ class DatacenterMoveIT {
     void aPlainRebuildLosesWhatAQuorumHadAndOursDoesNot() {
         PlainRebuild plain = new PlainRebuild(rig, "stale");
         target.addresses().forEach(plain::rebuildNode);
-        assertThat(rig.readIds("stale.t", target.addresses().get(0), LOCAL_QUORUM)).isEmpty();
+        assertThat(rig.readIds("stale.t", target.addresses().get(0), LOCAL_QUORUM))
+                .isEmpty();
 
         // Not fooled either by what the plain rebuild made each node remember.
         List<String> evidence = rig.completeStep(rebuildHandler(), rebuild("stale"));
 
-        assertThat(rig.readIds("stale.t", target.addresses().get(0), LOCAL_QUORUM)).hasSize(RebuildTableFixture.STALE_ROWS);
+        assertThat(rig.readIds("stale.t", target.addresses().get(0), LOCAL_QUORUM))
+                .hasSize(RebuildTableFixture.STALE_ROWS);
         assertThat(evidence).anyMatch(line -> line.contains("quorum of " + OLD));
     }
 
@@ -397,7 +407,8 @@ class DatacenterMoveIT {
     void verificationProvesThatTheQuorumsAgreeAlthoughOneReplicaIsStale() {
         List<String> evidence = rig.completeStep(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("stale")));
 
-        assertThat(evidence).anyMatch(line -> line.contains(RebuildTableFixture.STALE_ROWS + " rows of stale are equal"));
+        assertThat(evidence)
+                .anyMatch(line -> line.contains(RebuildTableFixture.STALE_ROWS + " rows of stale are equal"));
     }
 
     @Test
@@ -433,11 +444,12 @@ class DatacenterMoveIT {
         rig.pollUntil(
                 handler,
                 rebuild("bulk"),
-                outcome -> streams(outcome, victim.address()) && lifecycle(victim.address()) == NodeLifecycle.REBUILDING);
+                outcome ->
+                        streams(outcome, victim.address()) && lifecycle(victim.address()) == NodeLifecycle.REBUILDING);
         victim.kill();
 
-        Outcome waits =
-                rig.continueUntil(handler, rebuild("bulk"), outcome -> detail(outcome).contains("to come back"));
+        Outcome waits = rig.continueUntil(
+                handler, rebuild("bulk"), outcome -> detail(outcome).contains("to come back"));
         target.startNode(victim);
         throttle(0);
         Outcome end = rig.continueUntil(handler, rebuild("bulk"), outcome -> !(outcome instanceof Outcome.Waiting));
@@ -462,8 +474,8 @@ class DatacenterMoveIT {
         source.startNode(victim);
 
         assertThat(end).isInstanceOf(Outcome.Done.class);
-        target.addresses()
-                .forEach(address -> assertThat(rig.readLocalIds("bulk.t", address)).hasSize(RebuildTableFixture.BULK_ROWS));
+        target.addresses().forEach(address -> assertThat(rig.readLocalIds("bulk.t", address))
+                .hasSize(RebuildTableFixture.BULK_ROWS));
     }
 
     @Test
@@ -503,7 +515,8 @@ class DatacenterMoveIT {
 
         rig.completeStep(rebuildHandler(), rebuild("scattered"));
 
-        assertThat(rig.readLocalIds("scattered.t", target.addresses().get(0))).hasSize(RebuildTableFixture.ROWS_IN_FILES);
+        assertThat(rig.readLocalIds("scattered.t", target.addresses().get(0)))
+                .hasSize(RebuildTableFixture.ROWS_IN_FILES);
         assertThat(target.addresses().stream().flatMap(node -> new RebuildStreams(rig, node).listAll().stream()))
                 .anyMatch(stream -> stream.peers().size() > 1);
         rig.clusterConnections().connectToAnyNode().executeSchemaChange("DROP KEYSPACE scattered");
@@ -516,7 +529,8 @@ class DatacenterMoveIT {
             await().atMost(Duration.ofMinutes(3)).until(() -> passing.changeCount() > 0);
             int enough = passing.changeCount() + 4;
             while (passing.changeCount() < enough) {
-                List<String> evidence = rig.completeStep(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
+                List<String> evidence =
+                        rig.completeStep(verifyHandler(), new VerifyDatacenter(NEW, OLD, List.of("bulk")));
 
                 assertThat(evidence).anyMatch(line -> line.contains("bulk"));
             }
@@ -626,8 +640,8 @@ class DatacenterMoveIT {
     @Order(11)
     void aTruncationComesBackFromAPlainRebuildAndTheFreezeKeepsItAway() throws Exception {
         throttle(1);
-        Future<Optional<String>> plain =
-                new PlainRebuild(rig, "truncated").startRebuild(target.addresses().get(0));
+        Future<Optional<String>> plain = new PlainRebuild(rig, "truncated")
+                .startRebuild(target.addresses().get(0));
         assertThat(asApplication("TRUNCATE truncated.t")).isEmpty();
         throttle(0);
         assertThat(plain.get(2, TimeUnit.MINUTES)).as("why the rebuild failed").isEmpty();
@@ -669,8 +683,8 @@ class DatacenterMoveIT {
     void aClientThatIsStillConnectedIsNamed() {
         var handler = ClientProofs.createHandler(rig, new KnownTools(List.of("reaper"), List.of()));
         ProveNoClients step = new ProveNoClients(NEW, Duration.ofSeconds(1));
-        try (CqlSession application =
-                TestCql.openSession(LabAccounts.applicationLogin(target.addresses().subList(1, 2), NEW))) {
+        try (CqlSession application = TestCql.openSession(
+                LabAccounts.applicationLogin(target.addresses().subList(1, 2), NEW))) {
             assertThat(application.isClosed()).isFalse();
             Outcome outcome = rig.pollUntil(handler, step, ignored -> true);
 
@@ -690,9 +704,9 @@ class DatacenterMoveIT {
     @Order(13)
     void theDatacenterLeavesAgain() {
         rig.completeStep(new ClearRebuildHistoryHandler(rig.connections()), new ForgetRebuild(NEW));
-        target.addresses()
-                .forEach(address -> assertThat(new NodeLocalTables(rig.clusterConnections().cqlNode(address)).readAvailableRanges())
-                        .isEmpty());
+        target.addresses().forEach(address -> assertThat(
+                        new NodeLocalTables(rig.clusterConnections().cqlNode(address)).readAvailableRanges())
+                .isEmpty());
         RebuildTableFixture.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3)));
         replicate("system_auth", Map.of(OLD, 3, NEW, 1));
         LabNode stopped = target.nodes().get(2);
@@ -747,7 +761,8 @@ class DatacenterMoveIT {
     }
 
     private static RebuildHandler rebuildHandler(CassandraRig convoy) {
-        return new RebuildHandler(convoy.connections(), RebuildSettings.DEFAULT, new RebuildStreamThrottle(LEASES, convoy.connections()));
+        return new RebuildHandler(
+                convoy.connections(), RebuildSettings.DEFAULT, new RebuildStreamThrottle(LEASES, convoy.connections()));
     }
 
     private static VerifyDatacenterHandler verifyHandler() {

@@ -63,7 +63,8 @@ class DeliverHintsHandlerTest {
                 new NodeResponses<>(Map.of("127.0.2.1", Set.of("127.0.1.2")), Map.of("127.0.2.3", "no answer"));
         List<String> down = List.of("127.0.1.2", "127.0.2.3");
 
-        assertThat(DeliverHintsHandler.evaluateRollback(some, down, memory, NOON).toString())
+        assertThat(DeliverHintsHandler.evaluateRollback(some, down, memory, NOON)
+                        .toString())
                 .contains("127.0.2.1 still holds hints for 127.0.1.1")
                 .doesNotContain("127.0.1.2", "127.0.2.3");
         DeliverHintsHandler.evaluateRollback(left, down, memory, NOON);

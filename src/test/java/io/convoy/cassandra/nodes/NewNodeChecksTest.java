@@ -1,7 +1,7 @@
 package io.convoy.cassandra.nodes;
 
-import static io.convoy.cassandra.settings.TestSettings.withoutAuthentication;
 import static io.convoy.cassandra.settings.TestSettings.withAuthentication;
+import static io.convoy.cassandra.settings.TestSettings.withoutAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.link.NodeResponses;
@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NewNodeChecksTest {
 
     private static final Map<String, String> PLANNED = Map.of("num_tokens", "16");
-    private static final OperatorAcceptance UNANSWERED = new OperatorAcceptance(Optional.empty(), "./convoy answer orders STEP");
+    private static final OperatorAcceptance UNANSWERED =
+            new OperatorAcceptance(Optional.empty(), "./convoy answer orders STEP");
     private static final List<Peer> RING = List.of(peer("10.0.2.1", "new"), peer("10.0.2.2", "new"));
 
     @ParameterizedTest
@@ -76,8 +77,10 @@ class NewNodeChecksTest {
 
     @Test
     void anOpenNodeInASecuredClusterIsToBeStoppedAndASecuredOneInAnOpenClusterLocksClientsOut() {
-        assertThat(reason(verify(withAuthentication(), Map.of(), Optional.of(withoutAuthentication())))).startsWith("Stop new-1 now");
-        assertThat(reason(verify(withoutAuthentication(), Map.of(), Optional.empty()))).contains("expected AllowAllAuthenticator");
+        assertThat(reason(verify(withAuthentication(), Map.of(), Optional.of(withoutAuthentication()))))
+                .startsWith("Stop new-1 now");
+        assertThat(reason(verify(withoutAuthentication(), Map.of(), Optional.empty())))
+                .contains("expected AllowAllAuthenticator");
         assertThat(evidence(verify(withAuthentication(), Map.of(), Optional.empty())))
                 .anyMatch(line -> line.startsWith("Not checked on new-1"));
     }
@@ -120,7 +123,8 @@ class NewNodeChecksTest {
     @Test
     void leftoversThatDoNoHarmYetAreFollowUps() {
         NodeResponses<StartupSettings> nodes = new NodeResponses<>(
-                Map.of("10.0.2.1", new StartupSettings(Set.of("10.0.1.1", "10.0.2.1"), false)), Map.of("10.0.2.2", "no route"));
+                Map.of("10.0.2.1", new StartupSettings(Set.of("10.0.1.1", "10.0.2.1"), false)),
+                Map.of("10.0.2.2", "no route"));
 
         assertThat(evidence(CheckSeedsHandler.evaluateSeeds(RING, nodes, UNANSWERED)))
                 .anyMatch(line -> line.startsWith("Follow-up: the seeds of 10.0.2.1"))

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
-import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
+import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.preflight.CassandraRig;
@@ -38,7 +38,8 @@ class StaleReplicasBenchmark {
             List.of("plain_3", "position_3", "convoy_3", "plain_1", "position_1", "convoy_1");
 
     private final LabCluster source = TestLab.source();
-    private final LabCluster target = TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, TestLab.ordersInOneRack(NEW, "r3"));
+    private final LabCluster target =
+            TestLab.lab().defineCassandraCluster(TestLab.CLUSTER, TestLab.ordersInOneRack(NEW, "r3"));
     private final CassandraRig rig = new CassandraRig(TestLab.CLUSTER, source.addresses());
 
     @Test
@@ -48,7 +49,8 @@ class StaleReplicasBenchmark {
         tables.loseWritesOnTheThirdNode(KEYSPACES);
         target.start();
         setReplication("system_auth", 3);
-        rig.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
+        rig.completeStep(
+                new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
         for (String keyspace : KEYSPACES) {
             setReplication(keyspace, keyspace.endsWith("3") ? 3 : 1);
             rebuildKeyspace(keyspace);
@@ -88,9 +90,14 @@ class StaleReplicasBenchmark {
                     .toList();
             for (int position = 0; position < targetReplicas.size(); position++) {
                 // Cassandra 5.0 aborts the next call unless the rebuild history is cleared.
-                new NodeLocalTables(rig.clusterConnections().cqlNode(targetReplicas.get(position))).deleteAvailableRanges(keyspace);
+                new NodeLocalTables(rig.clusterConnections().cqlNode(targetReplicas.get(position)))
+                        .deleteAvailableRanges(keyspace);
                 assertThat(storageService(targetReplicas.get(position))
-                                .startRebuild(OLD, keyspace, List.of(ownedRange.range()), sourceReplicas.get(position % sourceReplicas.size()))
+                                .startRebuild(
+                                        OLD,
+                                        keyspace,
+                                        List.of(ownedRange.range()),
+                                        sourceReplicas.get(position % sourceReplicas.size()))
                                 .get())
                         .isEmpty();
             }

@@ -15,11 +15,13 @@ public final class SuperuserAndClientSteps {
 
     public static void createSuperuser(CassandraRig rig) {
         rig.completeStep(
-                new EnsureSuperuserHandler(rig.connections()), new EnsureSuperuser(CassandraRig.CONVOY_ROLE, CassandraRig.CONVOY_PASSWORD));
+                new EnsureSuperuserHandler(rig.connections()),
+                new EnsureSuperuser(CassandraRig.CONVOY_ROLE, CassandraRig.CONVOY_PASSWORD));
     }
 
     /** Runs the step that proves that no client uses the datacenter, and returns its evidence. */
     public static List<String> proveNoClients(CassandraRig rig, String datacenter, KnownTools tools) {
-        return rig.completeStep(ClientProofs.createHandler(rig, tools), new ProveNoClients(datacenter, Duration.ofSeconds(1)));
+        return rig.completeStep(
+                ClientProofs.createHandler(rig, tools), new ProveNoClients(datacenter, Duration.ofSeconds(1)));
     }
 }

@@ -7,15 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.ReplicationModel;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.SampleTopologyBuilder;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.CassandraCluster;
-import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.FreezeSchema;
@@ -127,7 +127,9 @@ public class AddDatacenterPlanTest {
             model.keyspaces.forEach((name, replication) -> {
                 Replication was = before.getOrDefault(name, replication);
                 if (was.isPerDatacenter()) {
-                    assertThat(replication.replicasIn("dc_old")).as(name).isGreaterThanOrEqualTo(was.replicasIn("dc_old"));
+                    assertThat(replication.replicasIn("dc_old"))
+                            .as(name)
+                            .isGreaterThanOrEqualTo(was.replicasIn("dc_old"));
                 }
             });
         }
@@ -159,7 +161,8 @@ public class AddDatacenterPlanTest {
     void theSameRingSeenInAnotherOrderGivesTheSameBytes(Topology ring) {
         String expected = PlanSerializer.toYaml(plan(ring));
         for (int seed = 0; seed < 20; seed++) {
-            assertThat(PlanSerializer.toYaml(plan(shuffled(ring, new Random(seed))))).isEqualTo(expected);
+            assertThat(PlanSerializer.toYaml(plan(shuffled(ring, new Random(seed)))))
+                    .isEqualTo(expected);
         }
     }
 
@@ -242,7 +245,8 @@ public class AddDatacenterPlanTest {
     void aDatacenterWithoutNodesInAKeyspaceBlocksThePlan() {
         Keyspace things = TestClusters.keyspace("things", TestClusters.perDatacenter("dc_old", 3, "analytics", 1));
 
-        ChangePlan plan = plan(SampleTopologyBuilder.healthy().withKeyspaces(things).build());
+        ChangePlan plan =
+                plan(SampleTopologyBuilder.healthy().withKeyspaces(things).build());
 
         assertThat(plan.isBlocked()).isTrue();
         assertThat(plan.findings().get(0).message()).contains("analytics");
@@ -343,7 +347,10 @@ public class AddDatacenterPlanTest {
                         new Keyspace.Table("orders", 864_000, false, false),
                         new Keyspace.Table("orders_by_day", 864_000, false, true)));
 
-        List<String> steps = plan(SampleTopologyBuilder.healthy().withKeyspaces(shop).build()).steps().stream()
+        List<String> steps = plan(
+                        SampleTopologyBuilder.healthy().withKeyspaces(shop).build())
+                .steps()
+                .stream()
                 .map(step -> step.id().value().substring(4))
                 .toList();
 

@@ -72,7 +72,8 @@ class AddDatacenterPlannerTest {
     @Test
     void aLoginThatCannotBeReadIsLikeAClusterThatDoesNotAnswer() {
         TopologySource source = cluster -> {
-            throw new CredentialResolver.UnreadableSecretException(new SecretReference("env:ORDERS_CQL"), "it is not set");
+            throw new CredentialResolver.UnreadableSecretException(
+                    new SecretReference("env:ORDERS_CQL"), "it is not set");
         };
 
         assertThat(planner(source).createPlan("acme", TestClusters.orders()).isBlocked())

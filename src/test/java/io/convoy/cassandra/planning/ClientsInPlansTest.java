@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class ClientsInPlansTest {
 
     private static final String GOCQL = "github.com/apache/cassandra-gocql-driver v1.7.0";
-    private static final SampleTopologyBuilder WITH_LOCKS =
-            SampleTopologyBuilder.healthy().withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 1L, "Prepare/billing", 1L)));
+    private static final SampleTopologyBuilder WITH_LOCKS = SampleTopologyBuilder.healthy()
+            .withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 1L, "Prepare/billing", 1L)));
 
     @Test
     void eachClientIsListedOnceWithItsDriverAndItsRisk() {
@@ -47,14 +47,18 @@ class ClientsInPlansTest {
 
     @Test
     void moreConnectionsLeaveThePlanAsItIsAndANewClientLeavesItsFacts() {
-        ChangePlan one = plan(SampleTopologyBuilder.healthy().addClient("shop", GOCQL, false), Map.of(), Optional.empty());
+        ChangePlan one =
+                plan(SampleTopologyBuilder.healthy().addClient("shop", GOCQL, false), Map.of(), Optional.empty());
 
         assertThat(plan(
-                        SampleTopologyBuilder.healthy().addClient("shop", GOCQL, false).addClient("shop", GOCQL, false),
+                        SampleTopologyBuilder.healthy()
+                                .addClient("shop", GOCQL, false)
+                                .addClient("shop", GOCQL, false),
                         Map.of(),
                         Optional.empty()))
                 .isEqualTo(one);
-        assertThat(plan(SampleTopologyBuilder.healthy(), Map.of(), Optional.empty()).facts())
+        assertThat(plan(SampleTopologyBuilder.healthy(), Map.of(), Optional.empty())
+                        .facts())
                 .isEqualTo(one.facts());
     }
 

@@ -70,7 +70,8 @@ class FleetBench {
         Map<String, Duration> took = new TreeMap<>();
         byte[] file = file(fleet, copies).getBytes(UTF_8);
         long before = heap();
-        Fleet read = timed(took, "1 read", () -> new InventoryReader(LARGEST).readFleet(file, ImportFormat.YAML, fleet));
+        Fleet read =
+                timed(took, "1 read", () -> new InventoryReader(LARGEST).readFleet(file, ImportFormat.YAML, fleet));
         System.out.printf(
                 "%s: %d clusters, %d KiB of YAML, %d KiB in memory%n",
                 fleet, read.clusters().size(), file.length >> 10, (heap() - before) >> 10);

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.planning;
 
-import static io.convoy.cassandra.settings.TestSettings.withoutAuthentication;
 import static io.convoy.cassandra.settings.TestSettings.withAuthentication;
+import static io.convoy.cassandra.settings.TestSettings.withoutAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
@@ -81,8 +81,10 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void aClusterWithoutAuthenticationNeedsNoSuperuserAndNoPassword() {
-        ChangePlan plan =
-                plan(SampleTopologyBuilder.healthy().withConfiguration(configuration(withoutAuthentication(), Map.of(), true)), Provisioning.DEFAULT);
+        ChangePlan plan = plan(
+                SampleTopologyBuilder.healthy()
+                        .withConfiguration(configuration(withoutAuthentication(), Map.of(), true)),
+                Provisioning.DEFAULT);
 
         assertThat(blockers(plan)).isEmpty();
         assertThat(steps(plan, EnsureSuperuser.class)).isEmpty();
@@ -96,7 +98,8 @@ class OrdinaryClusterPlanTest {
     @Test
     void aMissingPasswordOfConvoysSuperuserBlocks() {
         assertThat(blockers(plan(
-                        SampleTopologyBuilder.healthy().withConfiguration(configuration(withAuthentication(), Map.of(), true)),
+                        SampleTopologyBuilder.healthy()
+                                .withConfiguration(configuration(withAuthentication(), Map.of(), true)),
                         Provisioning.DEFAULT)))
                 .singleElement()
                 .asString()
@@ -146,7 +149,8 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void aCloudsSnitchIsNotHandedOn() {
-        ChangePlan plan = plan(ring(withAuthentication("endpoint_snitch=Ec2Snitch")).withSnitch("Ec2Snitch"), Provisioning.DEFAULT);
+        ChangePlan plan = plan(
+                ring(withAuthentication("endpoint_snitch=Ec2Snitch")).withSnitch("Ec2Snitch"), Provisioning.DEFAULT);
 
         assertThat(steps(plan, ProvisionNodes.class).get(0).settings())
                 .containsEntry("endpoint_snitch", "GossipingPropertyFileSnitch");
@@ -157,7 +161,13 @@ class OrdinaryClusterPlanTest {
     @Test
     void oldNodesThatDisagreeOnAuthenticationBlock() {
         ClusterConfiguration mixed = new ClusterConfiguration(
-                Map.of("127.0.1.1", withAuthentication(), "127.0.1.2", withoutAuthentication(), "127.0.1.3", withoutAuthentication()),
+                Map.of(
+                        "127.0.1.1",
+                        withAuthentication(),
+                        "127.0.1.2",
+                        withoutAuthentication(),
+                        "127.0.1.3",
+                        withoutAuthentication()),
                 Map.of(),
                 Map.of(),
                 Map.of(),
@@ -211,7 +221,8 @@ class OrdinaryClusterPlanTest {
 
     @Test
     void authenticationCannotBeTurnedOnButOffWithAWarning() {
-        assertThat(blockers(plan(ring(withoutAuthentication()), choosing(Map.of("authenticator", "PasswordAuthenticator")))))
+        assertThat(blockers(plan(
+                        ring(withoutAuthentication()), choosing(Map.of("authenticator", "PasswordAuthenticator")))))
                 .hasSize(1);
         ChangePlan opened = plan(
                 ring(withAuthentication()),
@@ -224,7 +235,9 @@ class OrdinaryClusterPlanTest {
     @ParameterizedTest
     @CsvSource({"4.1.10, does not support streaming", "6.0.0, does not support streaming", "5.0.2, may not know"})
     void anotherMajorVersionOrAnOlderPatchBlocks(String version, String reason) {
-        assertThat(blockers(plan(ring(withAuthentication()), new Provisioning(Optional.empty(), Optional.of(version), Map.of()))))
+        assertThat(blockers(plan(
+                        ring(withAuthentication()),
+                        new Provisioning(Optional.empty(), Optional.of(version), Map.of()))))
                 .singleElement()
                 .asString()
                 .contains("target.version", reason);

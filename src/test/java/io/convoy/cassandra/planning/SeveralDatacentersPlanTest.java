@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.base.Refusal;
-import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.ReplicationModel;
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;

@@ -7,10 +7,10 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.access.JumpCommand;
 import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.link.CassandraLogins;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.ContactPoints;
 import io.convoy.cassandra.link.CredentialResolver;
-import io.convoy.cassandra.link.CassandraLogins;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepDriver;
@@ -56,7 +56,8 @@ public final class CassandraRig implements AutoCloseable {
 
     public CassandraRig(Cluster cluster, Map<String, String> secrets, Map<String, JumpCommand> commands) {
         this.cluster = cluster;
-        CassandraLogins logins = new CassandraLogins(new CredentialResolver(secrets::get), new CassandraLogins.OwnRole(CONVOY_ROLE, CONVOY_PASSWORD));
+        CassandraLogins logins = new CassandraLogins(
+                new CredentialResolver(secrets::get), new CassandraLogins.OwnRole(CONVOY_ROLE, CONVOY_PASSWORD));
         this.connections = new CassandraConnections(logins, Timeouts.DEFAULT, commands);
         this.driver = new StepDriver(cluster, POLL_LIMITS, exception -> false);
     }

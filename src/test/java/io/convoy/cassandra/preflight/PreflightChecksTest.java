@@ -26,7 +26,8 @@ class PreflightChecksTest {
 
     @Test
     void aHealthyRingHasNothingInItsWay() {
-        assertThat(found(SampleTopologyBuilder.healthy(), TestClusters.orders())).isEmpty();
+        assertThat(found(SampleTopologyBuilder.healthy(), TestClusters.orders()))
+                .isEmpty();
     }
 
     @Test
@@ -55,7 +56,8 @@ class PreflightChecksTest {
                         "Wait until it is NORMAL"),
                 spoiled(
                         "a node's JMX does not answer",
-                        SampleTopologyBuilder.healthy().changeMember("127.0.1.3", member -> member.withMode("UNREACHABLE")),
+                        SampleTopologyBuilder.healthy()
+                                .changeMember("127.0.1.3", member -> member.withMode("UNREACHABLE")),
                         Severity.BLOCKER,
                         "node 127.0.1.3",
                         "It is up, but its JMX does not answer Convoy.",
@@ -70,14 +72,16 @@ class PreflightChecksTest {
                         "Plan again in a minute. If they still differ"),
                 spoiled(
                         "a repair is running",
-                        SampleTopologyBuilder.healthy().changeMember("127.0.1.1", member -> member.withActivities("Repair")),
+                        SampleTopologyBuilder.healthy()
+                                .changeMember("127.0.1.1", member -> member.withActivities("Repair")),
                         Severity.BLOCKER,
                         "node 127.0.1.1",
                         "It is busy: Repair.",
                         "pause what starts it (such as Reaper's schedules)"),
                 spoiled(
                         "a rebuild is running",
-                        SampleTopologyBuilder.healthy().changeMember("127.0.1.1", member -> member.withActivities("Rebuild", "Rebuild")),
+                        SampleTopologyBuilder.healthy()
+                                .changeMember("127.0.1.1", member -> member.withActivities("Rebuild", "Rebuild")),
                         Severity.BLOCKER,
                         "node 127.0.1.1",
                         "It is busy: Rebuild.",
@@ -135,7 +139,8 @@ class PreflightChecksTest {
                         "Move the data to a new cluster"),
                 spoiled(
                         "an upgrade has stopped halfway",
-                        SampleTopologyBuilder.healthy().changeMember("127.0.1.1", member -> member.withVersion("5.0.8")),
+                        SampleTopologyBuilder.healthy()
+                                .changeMember("127.0.1.1", member -> member.withVersion("5.0.8")),
                         Severity.BLOCKER,
                         "version",
                         "The nodes run 5.0.8, 5.0.9.",
@@ -323,7 +328,8 @@ class PreflightChecksTest {
                         "to LOCAL_QUORUM"),
                 spoiled(
                         "clients use ONE",
-                        SampleTopologyBuilder.healthy().withRequestRates(Map.of("127.0.1.1", Map.of("Read-ONE", 90L, "Read/system", 20L))),
+                        SampleTopologyBuilder.healthy()
+                                .withRequestRates(Map.of("127.0.1.1", Map.of("Read-ONE", 90L, "Read/system", 20L))),
                         Severity.WARNING,
                         "clients",
                         "They use ONE (127.0.1.1), which new, still empty replicas may"
@@ -350,7 +356,8 @@ class PreflightChecksTest {
                         "a new node remembers a rebuild",
                         SampleTopologyBuilder.healthy()
                                 .addMembers(TestClusters.members("dc_new", 2, 3))
-                                .changeMember("127.0.2.2", member -> member.withRebuiltKeyspaces("shop", "billing", "shop")),
+                                .changeMember(
+                                        "127.0.2.2", member -> member.withRebuiltKeyspaces("shop", "billing", "shop")),
                         Severity.BLOCKER,
                         "node 127.0.2.2",
                         "It lists ranges of billing, shop as already copied (system.available_ranges_v2). A rebuild"
@@ -400,8 +407,8 @@ class PreflightChecksTest {
 
     @Test
     void aVersionThatConvoyDoesNotMoveIsTheFirstThingThatAPlanSays() {
-        SampleTopologyBuilder sick = allRun("4.0.13")
-                .changeMember("127.0.1.3", member -> member.withVersion("4.0.13").markDown());
+        SampleTopologyBuilder sick = allRun("4.0.13").changeMember("127.0.1.3", member -> member.withVersion("4.0.13")
+                .markDown());
 
         assertThat(found(sick, TestClusters.orders()).get(0).subject()).isEqualTo("version");
     }
@@ -434,7 +441,8 @@ class PreflightChecksTest {
 
     @Test
     void theGravestComesFirst() {
-        SampleTopologyBuilder ring = withShop(TestClusters.simpleReplication(3)).changeMember("127.0.1.2", member -> member.markDown());
+        SampleTopologyBuilder ring =
+                withShop(TestClusters.simpleReplication(3)).changeMember("127.0.1.2", member -> member.markDown());
 
         assertThat(judge(ring, TestClusters.orders()))
                 .extracting(Finding::severity)
@@ -469,7 +477,8 @@ class PreflightChecksTest {
         for (int i = 0; i < namesAndSeconds.length; i += 2) {
             tables.add(new Keyspace.Table((String) namesAndSeconds[i], (Integer) namesAndSeconds[i + 1], false, false));
         }
-        return SampleTopologyBuilder.healthy().withKeyspaces(new Keyspace("shop", TestClusters.perDatacenter("dc_old", 3), tables));
+        return SampleTopologyBuilder.healthy()
+                .withKeyspaces(new Keyspace("shop", TestClusters.perDatacenter("dc_old", 3), tables));
     }
 
     private static SampleTopologyBuilder allRun(String version) {

@@ -29,7 +29,8 @@ class WorkRatesTest {
         assertThat(RATES.estimateRebuild(large)).isBetween(Duration.ofDays(5), Duration.ofDays(6));
         assertThat(RATES.estimateRebuild(move(3, "8TiB", "24MiB"))).isBetween(Duration.ofDays(4), Duration.ofDays(6));
         assertThat(RATES.chooseRebuildConcurrency(large)).isEqualTo(100);
-        assertThat(RATES.explainRebuildEstimate(large)).contains("at most 1PiB, sent by 100 of 100 nodes at a time, each at 24MiB");
+        assertThat(RATES.explainRebuildEstimate(large))
+                .contains("at most 1PiB, sent by 100 of 100 nodes at a time, each at 24MiB");
     }
 
     @Test
@@ -40,7 +41,8 @@ class WorkRatesTest {
 
     private static DatacenterMigration move(int nodes, String load, String limit) {
         List<RingMember> members = TestClusters.members("dc_old", 1, nodes);
-        SampleTopologyBuilder ring = SampleTopologyBuilder.healthy().withMembers(members).withStreamLimit(limit);
+        SampleTopologyBuilder ring =
+                SampleTopologyBuilder.healthy().withMembers(members).withStreamLimit(limit);
         members.forEach(member -> ring.changeMember(member.address(), changed -> changed.withLoad(load)));
         return CassandraClusterMigration.of(
                         TestClusters.orders(TestClusters.target(nodes, Optional.of("dc_old"))),

@@ -13,8 +13,8 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.NodeRoute;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,8 @@ class PausedReaperTest {
         try (CassandraRig rig = rig(before)) {
             ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
             ReaperClient old = paused.connectToSourceReaper(before).orElseThrow();
-            paused.pauseActiveJobs(before, RUN, old, old.findClusterName("My Shop").orElseThrow());
+            paused.pauseActiveJobs(
+                    before, RUN, old, old.findClusterName("My Shop").orElseThrow());
             MigrationTarget target = new MigrationTarget(
                     "move",
                     List.of(),
@@ -104,7 +105,8 @@ class PausedReaperTest {
     }
 
     private static CassandraRig rig(Cluster cluster) {
-        return new CassandraRig(cluster, Map.of("REAPER", "operator:labor&atory", "WRONG", "operator:guesses"), Map.of());
+        return new CassandraRig(
+                cluster, Map.of("REAPER", "operator:labor&atory", "WRONG", "operator:guesses"), Map.of());
     }
 
     private Cluster cluster(String credentials) {

@@ -122,7 +122,8 @@ class CallVerdictTest {
     }
 
     private static State state(List<StreamPlan> streams, Set<TokenRange> recorded, boolean underway) {
-        return RebuildCallStatus.evaluate(CALL, streams, () -> recorded, underway).state();
+        return RebuildCallStatus.evaluate(CALL, streams, () -> recorded, underway)
+                .state();
     }
 
     private static StreamPlan stream(String source, Status status, long secondsAfter) {

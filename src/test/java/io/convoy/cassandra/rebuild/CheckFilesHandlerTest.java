@@ -14,7 +14,9 @@ class CheckFilesHandlerTest {
         List<Peer> open =
                 List.of(peer("10.0.0.1", "b"), peer("10.0.0.2", "a"), peer("10.0.0.3", "b"), peer("10.0.0.4", "a"));
 
-        assertThat(CheckFilesHandler.selectNextRack(open)).extracting(Peer::address).containsExactly("10.0.0.2", "10.0.0.4");
+        assertThat(CheckFilesHandler.selectNextRack(open))
+                .extracting(Peer::address)
+                .containsExactly("10.0.0.2", "10.0.0.4");
         assertThat(CheckFilesHandler.selectNextRack(List.of())).isEmpty();
     }
 

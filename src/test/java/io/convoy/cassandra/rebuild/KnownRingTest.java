@@ -25,8 +25,8 @@ class KnownRingTest {
     @Test
     void aNodeThatCameBackWithAnotherAddressIsNotTakenForOneWithoutRanges() {
         RebuildClusterCache ring = new RebuildClusterCache();
-        List<OwnedRange> known =
-                ring.getDefaultAssignment(STEP, ONE_EACH, RANGES, sides("10.0.0.2")).ranges();
+        List<OwnedRange> known = ring.getDefaultAssignment(STEP, ONE_EACH, RANGES, sides("10.0.0.2"))
+                .ranges();
         assertThat(known).isEqualTo(RANGES);
 
         assertThatThrownBy(() -> ring.getDefaultAssignment(STEP, ONE_EACH, RANGES, sides("10.0.0.3")))

@@ -15,7 +15,9 @@ class NodeBacklogsTest {
 
     @Test
     void aNodeThatDropsWritesGetsNothingMoreUntilItDropsNone() {
-        assertThat(may(new BacklogMetrics(7, 0), 0)).as("what it dropped long ago").isTrue();
+        assertThat(may(new BacklogMetrics(7, 0), 0))
+                .as("what it dropped long ago")
+                .isTrue();
         assertThat(may(new BacklogMetrics(9, 0), 5)).isFalse();
         assertThat(backlogs.findBackloggedNodes(Set.of("t1", "t2"))).containsExactly("t1");
         assertThat(may(new BacklogMetrics(9, 0), 10)).isTrue();

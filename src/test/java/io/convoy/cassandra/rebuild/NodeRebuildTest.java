@@ -61,7 +61,8 @@ class NodeRebuildTest {
         ScriptedNode node = new ScriptedNode(tables, threads);
         OpenRebuildCall open = new OpenRebuildCall(CALL, NOON.minusSeconds(7_200), 0, NOON);
 
-        NodeRebuildRunner.NodeRebuildReport report = new NodeRebuildRunner(node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker())
+        NodeRebuildRunner.NodeRebuildReport report = new NodeRebuildRunner(
+                        node.jmx(), node.localTables(), "dc_old", new RebuildCallTracker())
                 .advance(Optional.of(open), () -> Optional.of(CALL), NOON, Duration.ofSeconds(3));
 
         assertThat(report.completedCalls()).containsExactly(CALL);

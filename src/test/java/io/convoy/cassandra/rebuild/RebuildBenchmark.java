@@ -1,10 +1,10 @@
 package io.convoy.cassandra.rebuild;
 
+import io.convoy.cassandra.streams.DefaultSourceAssignment;
 import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.SimulatedRing;
 import io.convoy.cassandra.streams.SimulatedRing.Layout;
 import io.convoy.cassandra.streams.StreamBounds;
-import io.convoy.cassandra.streams.DefaultSourceAssignment;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -31,8 +31,8 @@ class RebuildBenchmark {
 
     private static void printPollCost(int nodes, int tokens, long bytes) {
         SimulatedRing ring = ring(nodes, tokens);
-        SimulatedRebuild rebuild =
-                new SimulatedRebuild(ring, keyspaces(ring, 50, i -> bytes / 50), STREAM_BYTES_PER_SECOND, Integer.MAX_VALUE);
+        SimulatedRebuild rebuild = new SimulatedRebuild(
+                ring, keyspaces(ring, 50, i -> bytes / 50), STREAM_BYTES_PER_SECOND, Integer.MAX_VALUE);
         IntStream.range(0, 25).forEach(ignored -> rebuild.poll(rebuild.targets()));
         Iterator<String> targets = rebuild.targets().iterator();
         IntStream.range(0, 40).forEach(ignored -> rebuild.poll(Set.of(targets.next())));
@@ -63,11 +63,13 @@ class RebuildBenchmark {
         printDuration("48 + 48 nodes x 256 tokens, 1 TB each, 10 equal keyspaces", 48, 256, 48, i -> TERABYTE / 10);
     }
 
-    private static void printDuration(String label, int nodes, int tokens, int maxConcurrentNodes, IntToLongFunction bytes) {
+    private static void printDuration(
+            String label, int nodes, int tokens, int maxConcurrentNodes, IntToLongFunction bytes) {
         SimulatedRing ring = ring(nodes, tokens);
         List<KeyspaceToRebuild> keyspaces = keyspaces(ring, 10, bytes);
 
-        double seconds = new SimulatedRebuild(ring, keyspaces, STREAM_BYTES_PER_SECOND, maxConcurrentNodes).runToCompletion();
+        double seconds =
+                new SimulatedRebuild(ring, keyspaces, STREAM_BYTES_PER_SECOND, maxConcurrentNodes).runToCompletion();
 
         System.out.printf(
                 Locale.ROOT,

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class RebuildMemoryTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00.123Z");
-    private static final List<KeyspaceToRebuild> ORDERS = List.of(SampleRebuildKeyspaces.keyspaceToRebuild("orders", 24, 0));
+    private static final List<KeyspaceToRebuild> ORDERS =
+            List.of(SampleRebuildKeyspaces.keyspaceToRebuild("orders", 24, 0));
     private static final Map<String, String> HOST_IDS = Map.of("t1", "host-1", "t2", "host-2", "t3", "host-3");
     private static final Set<String> SOURCES = Set.copyOf(SampleRebuildKeyspaces.SOURCES);
 
@@ -31,7 +32,8 @@ class RebuildMemoryTest {
 
     @Test
     void itIsTheSameAfterItWasWrittenAndRead() {
-        assertThat(StepMemoryRoundTrip.writeAndReadBack(MEMORY, RebuildMemory.class)).isEqualTo(MEMORY);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(MEMORY, RebuildMemory.class))
+                .isEqualTo(MEMORY);
         assertThat(new RebuildState(ORDERS, MEMORY, HOST_IDS).toMemory()).isEqualTo(MEMORY);
     }
 
@@ -43,7 +45,9 @@ class RebuildMemoryTest {
 
         assertThat(state.selectActiveNodes(plan, live, 1, NOON)).containsExactly("t2");
         assertThat(state.selectActiveNodes(plan, Set.of("t1", "t3"), 1, NOON)).containsExactly("t1", "t2");
-        assertThat(state.selectActiveNodes(plan, live, 3, NOON)).as("t3 has just failed").containsExactly("t1", "t2");
+        assertThat(state.selectActiveNodes(plan, live, 3, NOON))
+                .as("t3 has just failed")
+                .containsExactly("t1", "t2");
         assertThat(state.selectActiveNodes(plan, live, 3, NOON.plusSeconds(2))).containsExactly("t1", "t2", "t3");
         assertThat(state.canStartCall("t3", NOON)).isFalse();
     }
@@ -71,7 +75,8 @@ class RebuildMemoryTest {
 
         RebuildState state = new RebuildState(ORDERS, old, HOST_IDS);
 
-        assertThat(RebuildPlan.of(ORDERS, state.ledger(), SOURCES).incompleteTargets()).containsExactly("t2", "t3");
+        assertThat(RebuildPlan.of(ORDERS, state.ledger(), SOURCES).incompleteTargets())
+                .containsExactly("t2", "t3");
         assertThat(state.toMemory().streamed()).as("it is written anew").isEmpty();
         assertThat(RebuildPlan.of(ORDERS, new RebuildState(ORDERS, state.toMemory(), HOST_IDS).ledger(), SOURCES)
                         .incompleteTargets())
@@ -81,7 +86,10 @@ class RebuildMemoryTest {
     @Test
     void aNodeThatGotSomethingBeforeItsCallFailedIsNotInTroubleForLong() {
         RebuildState state = new RebuildState(ORDERS, MEMORY, HOST_IDS);
-        state.applyReport("t3", new NodeRebuildRunner.NodeRebuildReport(Optional.empty(), List.of(), List.of(), Optional.of("s1")), NOON);
+        state.applyReport(
+                "t3",
+                new NodeRebuildRunner.NodeRebuildReport(Optional.empty(), List.of(), List.of(), Optional.of("s1")),
+                NOON);
         assertThat(state.failuresOf("t3").failures()).isEqualTo(2);
 
         state.applyReport(

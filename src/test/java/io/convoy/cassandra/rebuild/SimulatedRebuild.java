@@ -3,8 +3,8 @@ package io.convoy.cassandra.rebuild;
 import io.convoy.cassandra.streams.CallSchedule;
 import io.convoy.cassandra.streams.KeyspaceToRebuild;
 import io.convoy.cassandra.streams.RebuildCall;
-import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.cassandra.streams.RebuildNodes;
+import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.cassandra.streams.SimulatedRing;
 import io.convoy.cassandra.streams.SimulatedStreams;
 import io.convoy.cassandra.streams.StreamedRanges;
@@ -41,7 +41,11 @@ final class SimulatedRebuild {
     /** The CPU time of one poll, and the size of the memory and progress that it writes. */
     record PollCost(double cpuMillis, int bytesWritten) {}
 
-    SimulatedRebuild(SimulatedRing ring, List<KeyspaceToRebuild> keyspacesToRebuild, double bytesPerSecond, int maxConcurrentNodes) {
+    SimulatedRebuild(
+            SimulatedRing ring,
+            List<KeyspaceToRebuild> keyspacesToRebuild,
+            double bytesPerSecond,
+            int maxConcurrentNodes) {
         this.rebuildNodes = ring.rebuildNodes();
         this.hostIds = ring.hostIds();
         this.keyspacesToRebuild = keyspacesToRebuild;
@@ -70,7 +74,8 @@ final class SimulatedRebuild {
                 }
             }
             streams.advanceUntilNodeFinishes(SECONDS_TO_NOTICE)
-                    .forEach(target -> Optional.ofNullable(openCalls.remove(target)).ifPresent(ledger::recordCompleted));
+                    .forEach(target ->
+                            Optional.ofNullable(openCalls.remove(target)).ifPresent(ledger::recordCompleted));
             plan = RebuildPlan.of(keyspacesToRebuild, ledger, rebuildNodes.sources());
         }
         return streams.now();
@@ -85,8 +90,10 @@ final class SimulatedRebuild {
         long cpuNanosBefore = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         Instant now = START_TIME.plusSeconds((long) streams.now());
         JsonStepMemory json = new JsonStepMemory(storedMemory);
-        StepMemory<RebuildMemory> stepMemory = json.deserialize(RebuildMemory.class).orElseThrow();
-        RebuildState state = new RebuildState(keyspacesToRebuild, stepMemory.get().orElse(RebuildMemory.EMPTY), hostIds);
+        StepMemory<RebuildMemory> stepMemory =
+                json.deserialize(RebuildMemory.class).orElseThrow();
+        RebuildState state =
+                new RebuildState(keyspacesToRebuild, stepMemory.get().orElse(RebuildMemory.EMPTY), hostIds);
         RebuildPlan plan = RebuildPlan.of(keyspacesToRebuild, state.ledger(), rebuildNodes.sources());
         CallSchedule schedule = new CallSchedule(
                 plan,
@@ -98,13 +105,17 @@ final class SimulatedRebuild {
             reports.put(target, simulateNodeReport(target, finishedNodes.contains(target), state, schedule, now));
         }
         reports.forEach((target, report) -> state.applyReport(target, report, now));
-        RebuildPlan remainingPlan = finishedNodes.isEmpty() ? plan : RebuildPlan.of(keyspacesToRebuild, state.ledger(), rebuildNodes.sources());
-        RebuildSnapshot snapshot = new RebuildSnapshot(rebuildNodes, keyspacesToRebuild, rebuildNodes.targets(), hostIds, Optional.empty());
+        RebuildPlan remainingPlan = finishedNodes.isEmpty()
+                ? plan
+                : RebuildPlan.of(keyspacesToRebuild, state.ledger(), rebuildNodes.sources());
+        RebuildSnapshot snapshot = new RebuildSnapshot(
+                rebuildNodes, keyspacesToRebuild, rebuildNodes.targets(), hostIds, Optional.empty());
         Progress progress = new RebuildProgress(remainingPlan, snapshot, reports, Map.of()).toProgress();
         stepMemory.set(state.toMemory());
         storedMemory = json.currentJson();
         double millis = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuNanosBefore) / 1e6;
-        return new PollCost(millis, storedMemory.orElse("").length() + progress.toString().length());
+        return new PollCost(
+                millis, storedMemory.orElse("").length() + progress.toString().length());
     }
 
     Set<String> targets() {
@@ -113,11 +124,15 @@ final class SimulatedRebuild {
 
     private NodeRebuildRunner.NodeRebuildReport simulateNodeReport(
             String target, boolean hasEnded, RebuildState state, CallSchedule schedule, Instant now) {
-        Optional<OpenRebuildCall> openCall = Optional.ofNullable(state.openCallsByNode().get(target));
+        Optional<OpenRebuildCall> openCall =
+                Optional.ofNullable(state.openCallsByNode().get(target));
         if (openCall.isPresent() && !hasEnded) {
             long bytesReceived = (long) (1e6 * streams.now());
             return new NodeRebuildRunner.NodeRebuildReport(
-                    openCall.map(call -> call.withProgress(bytesReceived, () -> false, now)), List.of(), List.of(), Optional.empty());
+                    openCall.map(call -> call.withProgress(bytesReceived, () -> false, now)),
+                    List.of(),
+                    List.of(),
+                    Optional.empty());
         }
         Optional<RebuildCall> nextCall = schedule.nextCall(target);
         nextCall.ifPresent(this::beginStreams);
@@ -135,6 +150,8 @@ final class SimulatedRebuild {
                 .forEach((source, ranges) -> streams.beginStream(
                         call.target(),
                         source,
-                        ranges.stream().mapToDouble(keyspace::estimateRangeBytes).sum()));
+                        ranges.stream()
+                                .mapToDouble(keyspace::estimateRangeBytes)
+                                .sum()));
     }
 }

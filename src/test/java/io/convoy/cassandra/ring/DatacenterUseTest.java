@@ -23,7 +23,8 @@ class DatacenterUseTest {
     void onlyWhatCannotLeaveBeforeTheNodesMayStayInTheirDatacenter(String name, boolean isOperated, boolean needs) {
         Map<String, Replication> keyspaces = Map.of(name, perDatacenter("dc_old", 3, "dc_new", 3));
 
-        assertThat(DatacenterDependencies.listDependentKeyspaces(keyspaces, "dc_old", isOperated).contains(name))
+        assertThat(DatacenterDependencies.listDependentKeyspaces(keyspaces, "dc_old", isOperated)
+                        .contains(name))
                 .isEqualTo(needs);
     }
 

@@ -25,7 +25,8 @@ class SchemaTest {
         Replication replication = read("EverywhereStrategy", Map.of("mode", "all"));
 
         assertThat(replication).isEqualTo(new Replication("EverywhereStrategy", Map.of()));
-        assertThat(SchemaReader.isLocalSystemKeyspace("dse_system", replication)).isFalse();
+        assertThat(SchemaReader.isLocalSystemKeyspace("dse_system", replication))
+                .isFalse();
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.convoy.cassandra.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.cassandra.rows.SimulatedReplicatedTable.RowPosition;
 import io.convoy.cassandra.rows.RowComparison.RowSources;
+import io.convoy.cassandra.rows.SimulatedReplicatedTable.RowPosition;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -72,7 +72,8 @@ class RowComparisonTest {
 
     @Test
     void aSharedColumnThatOneSideLacksIsFound() {
-        planted((table, place) -> table.writeLeftOnly(new RowPosition(place.partition(), SimulatedReplicatedTable.STATIC_ROW), "s", 77));
+        planted((table, place) ->
+                table.writeLeftOnly(new RowPosition(place.partition(), SimulatedReplicatedTable.STATIC_ROW), "s", 77));
     }
 
     private static void planted(BiConsumer<SimulatedReplicatedTable, RowPosition> difference) {
@@ -215,7 +216,11 @@ class RowComparisonTest {
             switch (random.nextInt(8)) {
                 case 0 -> table.delete(any, "a");
                 case 1 -> table.write(any, "m", random.nextInt(100));
-                case 2 -> table.write(new RowPosition(any.partition(), SimulatedReplicatedTable.STATIC_ROW), "s", random.nextInt(100));
+                case 2 ->
+                    table.write(
+                            new RowPosition(any.partition(), SimulatedReplicatedTable.STATIC_ROW),
+                            "s",
+                            random.nextInt(100));
                 default -> table.write(any, "a", random.nextInt(100));
             }
         }

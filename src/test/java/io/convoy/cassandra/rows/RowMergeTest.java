@@ -24,7 +24,8 @@ class RowMergeTest {
             List<Integer> right = some(random);
             Set<Integer> untold = new TreeSet<>(left);
             untold.addAll(right);
-            RowMergeIterator merge = new RowMergeIterator(SimulatedReplicatedTable.LAYOUT, rows(left), rows(right), Optional.empty());
+            RowMergeIterator merge =
+                    new RowMergeIterator(SimulatedReplicatedTable.LAYOUT, rows(left), rows(right), Optional.empty());
             while (merge.hasNext()) {
                 RowPair pair = merge.next();
                 if (!pair.staticRow()) {

@@ -107,11 +107,19 @@ final class SimulatedReplicatedTable {
         List.of("a", "b", "m").forEach(column -> sendWrite(position, column, Optional.empty(), NEVER_EXPIRES, left));
     }
 
-    private void sendWrite(RowPosition position, String column, Optional<Integer> value, int expiresAtSecond, DatacenterReplica... replicas) {
+    private void sendWrite(
+            RowPosition position,
+            String column,
+            Optional<Integer> value,
+            int expiresAtSecond,
+            DatacenterReplica... replicas) {
         long timestamp = 1_000 * elapsedMillis + random.nextInt(2_000_000);
         for (DatacenterReplica replica : replicas) {
             replica.pendingWrites.add(new PendingWrite(
-                    elapsedMillis + random.nextInt(MAX_DELAY_MILLIS), position, column, new CellVersion(timestamp, value, expiresAtSecond)));
+                    elapsedMillis + random.nextInt(MAX_DELAY_MILLIS),
+                    position,
+                    column,
+                    new CellVersion(timestamp, value, expiresAtSecond)));
         }
     }
 
@@ -124,7 +132,8 @@ final class SimulatedReplicatedTable {
     /** The rows that a quorum read in one datacenter returns. */
     private static final class DatacenterReplica implements RowSource {
 
-        private final PriorityQueue<PendingWrite> pendingWrites = new PriorityQueue<>(Comparator.comparingLong(PendingWrite::arrivalMillis));
+        private final PriorityQueue<PendingWrite> pendingWrites =
+                new PriorityQueue<>(Comparator.comparingLong(PendingWrite::arrivalMillis));
         private final Map<RowPosition, Map<String, CellVersion>> cells = new TreeMap<>();
         private long readAtMillis;
 
@@ -141,7 +150,8 @@ final class SimulatedReplicatedTable {
         public Iterator<RowValues> readRows(TokenSubrange subrange, SubrangeProgress progress) {
             List<RowValues> rows = new ArrayList<>();
             for (RowPosition position : cells.keySet()) {
-                if (position.row() != STATIC_ROW && progress.last().stream().allMatch(lastKey -> isAfter(position, lastKey))) {
+                if (position.row() != STATIC_ROW
+                        && progress.last().stream().allMatch(lastKey -> isAfter(position, lastKey))) {
                     readRow(position).ifPresent(rows::add);
                 }
             }
@@ -168,7 +178,8 @@ final class SimulatedReplicatedTable {
                             .filter(position -> position.partition() == partition && position.row() != STATIC_ROW)
                             .flatMap(position -> readRow(position).stream())
                             .findFirst()
-                    : readRow(new RowPosition(partition, parseHex(key.clustering().get(0))));
+                    : readRow(
+                            new RowPosition(partition, parseHex(key.clustering().get(0))));
             return CompletableFuture.completedFuture(row);
         }
 

@@ -11,14 +11,16 @@ import org.junit.jupiter.api.Test;
 class SuspectTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
-    private static final RowDifference LOST = new RowDifference(List.of(new ColumnMismatch("amount:right has 5", 10, 5)));
+    private static final RowDifference LOST =
+            new RowDifference(List.of(new ColumnMismatch("amount:right has 5", 10, 5)));
 
     @Test
     void aRowThatIsSeldomLookedAtIsDifferentAndNeverCalledRestless() {
         SuspectRow second = SuspectRow.of(17, LOST, NOON)
                 .afterRecheck(Optional.of(LOST), NOON.plusSeconds(90))
                 .orElseThrow();
-        SuspectRow third = second.afterRecheck(Optional.of(LOST), NOON.plusSeconds(180)).orElseThrow();
+        SuspectRow third =
+                second.afterRecheck(Optional.of(LOST), NOON.plusSeconds(180)).orElseThrow();
 
         assertThat(second.isConstantlyChanging()).isFalse();
         assertThat(second.isDifferent()).isFalse();

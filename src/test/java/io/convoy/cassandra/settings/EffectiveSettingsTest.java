@@ -31,7 +31,8 @@ class EffectiveSettingsTest {
                         "server_encryption_options.internode_encryption",
                         "storage_port",
                         "user_defined_functions_enabled");
-        assertThat(withAuthentication("read_request_timeout=8s").portableSettings()).containsEntry("read_request_timeout", "8s");
+        assertThat(withAuthentication("read_request_timeout=8s").portableSettings())
+                .containsEntry("read_request_timeout", "8s");
     }
 
     @Test
@@ -90,7 +91,8 @@ class EffectiveSettingsTest {
 
     @Test
     void theMajorityDecidesWhateverTheOrder() {
-        List<EffectiveSettings> nodes = List.of(withAuthentication("cdc_enabled=true"), withAuthentication(), withAuthentication());
+        List<EffectiveSettings> nodes =
+                List.of(withAuthentication("cdc_enabled=true"), withAuthentication(), withAuthentication());
 
         assertThat(EffectiveSettings.commonOf(nodes)).isEqualTo(withAuthentication());
         assertThat(EffectiveSettings.commonOf(nodes.subList(0, 2)))

@@ -48,7 +48,9 @@ class TokenLayoutTest {
         Set<Long> first = ring(layout.assignTokens(4, "new", Set.of())).keySet();
 
         assertThat(ring(layout.assignTokens(4, "new", Set.of(7L))).keySet()).isEqualTo(first);
-        assertThat(ring(layout.assignTokens(4, "new", first)).keySet()).hasSize(12).doesNotContainAnyElementsOf(first);
+        assertThat(ring(layout.assignTokens(4, "new", first)).keySet())
+                .hasSize(12)
+                .doesNotContainAnyElementsOf(first);
         assertThat(ring(layout.assignTokens(4, "newer", Set.of())).keySet()).doesNotContainAnyElementsOf(first);
     }
 

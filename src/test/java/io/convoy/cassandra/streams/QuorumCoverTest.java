@@ -115,7 +115,9 @@ class QuorumCoverTest {
             cover.targets().forEach(target -> reads.put(target, some(cover.sources(), random, 0.4)));
             if (cover.estimateMaxDeficit(reads) == 0) {
                 safe++;
-                assertThat(cover.computeDeficit(reads)).as("%s with %s", cover, reads).isZero();
+                assertThat(cover.computeDeficit(reads))
+                        .as("%s with %s", cover, reads)
+                        .isZero();
             }
         }
         assertThat(safe).isGreaterThan(ROUNDS / 20);

@@ -56,8 +56,9 @@ class RebuildPlanTest {
         RebuildPlan plan = RebuildPlan.of(orders, ledger, ALL_UP);
         while (!plan.isComplete()) {
             String target = plan.incompleteTargets().iterator().next();
-            ledger.recordCompleted(
-                    new CallSchedule(plan, ledger, List.of(), 700).nextCall(target).orElseThrow());
+            ledger.recordCompleted(new CallSchedule(plan, ledger, List.of(), 700)
+                    .nextCall(target)
+                    .orElseThrow());
             calls++;
             plan = RebuildPlan.of(orders, ledger, ALL_UP);
         }
@@ -86,7 +87,10 @@ class RebuildPlanTest {
             Map<String, Set<String>> ofRange = TARGETS.stream()
                     .collect(Collectors.toMap(target -> target, target -> reads.getOrDefault(target, Map.of())
                             .getOrDefault(owned.range(), Set.of())));
-            assertThat(orders.defaultAssignment().ring().createQuorumCover(owned, SampleRebuildKeyspaces.rebuildNodes()).isSatisfiedBy(ofRange))
+            assertThat(orders.defaultAssignment()
+                            .ring()
+                            .createQuorumCover(owned, SampleRebuildKeyspaces.rebuildNodes())
+                            .isSatisfiedBy(ofRange))
                     .isTrue();
         }
     }
@@ -129,14 +133,17 @@ class RebuildPlanTest {
         StreamedRanges ledger = new StreamedRanges(keyspaces);
         calls(keyspaces, ledger, ALL_UP, NO_LIMIT).getOrDefault("t2", List.of()).forEach(ledger::recordCompleted);
 
-        StoredStreamedRanges.StoredNodeRanges node = ledger.toStored(HOST_IDS).nodes().getOrDefault("t2", NOTHING);
+        StoredStreamedRanges.StoredNodeRanges node =
+                ledger.toStored(HOST_IDS).nodes().getOrDefault("t2", NOTHING);
 
         assertThat(node.complete()).hasSizeLessThan(20);
         assertThat(node.reads()).isEmpty();
-        assertThat(RebuildPlan.of(keyspaces, ledger, ALL_UP).incompleteTargets()).containsExactly("t1", "t3");
+        assertThat(RebuildPlan.of(keyspaces, ledger, ALL_UP).incompleteTargets())
+                .containsExactly("t1", "t3");
     }
 
-    private static final StoredStreamedRanges.StoredNodeRanges NOTHING = new StoredStreamedRanges.StoredNodeRanges("", "", Map.of());
+    private static final StoredStreamedRanges.StoredNodeRanges NOTHING =
+            new StoredStreamedRanges.StoredNodeRanges("", "", Map.of());
 
     @Test
     void whatWasStreamedOnAnotherRingOrToAReplacedNodeCountsNoMore() {
@@ -149,7 +156,8 @@ class RebuildPlanTest {
         replaced.put("t2", "another");
 
         RebuildPlan onMovedRing = RebuildPlan.of(moved, StreamedRanges.restore(moved, written, HOST_IDS), ALL_UP);
-        RebuildPlan afterReplacement = RebuildPlan.of(orders, StreamedRanges.restore(orders, written, replaced), ALL_UP);
+        RebuildPlan afterReplacement =
+                RebuildPlan.of(orders, StreamedRanges.restore(orders, written, replaced), ALL_UP);
 
         assertThat(onMovedRing.incompleteTargets()).containsExactlyElementsOf(TARGETS);
         assertThat(afterReplacement.incompleteTargets()).containsExactly("t2");
@@ -164,7 +172,8 @@ class RebuildPlanTest {
                 .get(0);
         Map<String, String> text = ledger.encodeCall(call);
 
-        assertThat(ledger.decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS))).contains(call);
+        assertThat(ledger.decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS)))
+                .contains(call);
         assertThat(new StreamedRanges(List.of(keyspaceToRebuild("orders", 24, 5)))
                         .decodeCall("t2", "orders", text, ledger.toStored(HOST_IDS)))
                 .isEmpty();

@@ -31,7 +31,10 @@ public final class SampleRebuildKeyspaces {
                         new TokenRange(String.valueOf(firstToken + i * 10), String.valueOf(firstToken + (i + 1) * 10)),
                         replicas(i)))
                 .toList();
-        return new KeyspaceToRebuild(keyspace, new DefaultSourceAssignment(new ReplicaRing(3, 3, ownedRanges), rebuildNodes()), 100L * ranges);
+        return new KeyspaceToRebuild(
+                keyspace,
+                new DefaultSourceAssignment(new ReplicaRing(3, 3, ownedRanges), rebuildNodes()),
+                100L * ranges);
     }
 
     /** Returns the fingerprint with which older Convoy versions identified the keyspace's ranges in step memory. */

@@ -56,8 +56,8 @@ public final class SimulatedRing {
     }
 
     public DefaultSourceAssignment defaultAssignment(int sourceFactor, int targetFactor) {
-        SourceSelectionCache selectionCache =
-                SELECTION_CACHES.computeIfAbsent(List.of(sourceFactor, targetFactor), ignored -> new SourceSelectionCache());
+        SourceSelectionCache selectionCache = SELECTION_CACHES.computeIfAbsent(
+                List.of(sourceFactor, targetFactor), ignored -> new SourceSelectionCache());
         return new DefaultSourceAssignment(replicaRing(sourceFactor, targetFactor), rebuildNodes(), selectionCache);
     }
 
@@ -78,8 +78,8 @@ public final class SimulatedRing {
                 }
             }
             Long startToken = tokens.get((i + tokens.size() - 1) % tokens.size());
-            ranges.add(
-                    new OwnedRange(new TokenRange(startToken.toString(), tokens.get(i).toString()), replicas));
+            ranges.add(new OwnedRange(
+                    new TokenRange(startToken.toString(), tokens.get(i).toString()), replicas));
         }
         return new ReplicaRing(sourceFactor, targetFactor, ranges);
     }

@@ -38,7 +38,10 @@ public final class SimulatedStreams {
             Session firstSession = sessions.peek();
             return firstSession == null
                     ? Double.POSITIVE_INFINITY
-                    : updatedAt + Math.max(0, firstSession.endsAtBytes() - bytesPerSession) * sessions.size() / bytesPerSecond;
+                    : updatedAt
+                            + Math.max(0, firstSession.endsAtBytes() - bytesPerSession)
+                                    * sessions.size()
+                                    / bytesPerSecond;
         }
     }
 

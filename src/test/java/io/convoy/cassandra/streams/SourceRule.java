@@ -14,7 +14,9 @@ enum SourceRule {
     CONVOY {
         @Override
         BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment) {
-            return assignment.selectReads(cover, assignment.rebuildNodes().sources(), new BitSet()).orElseGet(BitSet::new);
+            return assignment
+                    .selectReads(cover, assignment.rebuildNodes().sources(), new BitSet())
+                    .orElseGet(BitSet::new);
         }
     },
     /**
@@ -25,7 +27,8 @@ enum SourceRule {
         @Override
         BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment) {
             Map<String, String> racks = assignment.rebuildNodes().racks();
-            return readOneSourcePerTarget(cover, target -> IntStream.range(0, cover.sources().size())
+            return readOneSourcePerTarget(cover, target -> IntStream.range(
+                            0, cover.sources().size())
                     .filter(source -> String.valueOf(racks.get(cover.sources().get(source)))
                             .equals(racks.get(cover.targets().get(target))))
                     .findFirst()
@@ -36,7 +39,8 @@ enum SourceRule {
     POSITION {
         @Override
         BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment) {
-            return readOneSourcePerTarget(cover, target -> target % cover.sources().size());
+            return readOneSourcePerTarget(
+                    cover, target -> target % cover.sources().size());
         }
     };
 
@@ -44,7 +48,8 @@ enum SourceRule {
 
     abstract BitSet selectReads(QuorumCover cover, DefaultSourceAssignment assignment);
 
-    private static BitSet readOneSourcePerTarget(QuorumCover cover, java.util.function.IntUnaryOperator sourceOfTarget) {
+    private static BitSet readOneSourcePerTarget(
+            QuorumCover cover, java.util.function.IntUnaryOperator sourceOfTarget) {
         BitSet reads = new BitSet();
         IntStream.range(0, cover.targets().size())
                 .forEach(target -> reads.set(target * cover.sources().size() + sourceOfTarget.applyAsInt(target)));
@@ -57,7 +62,8 @@ enum SourceRule {
      */
     static double overlapShare(QuorumCover cover, BitSet reads) {
         return OVERLAP_CACHE.computeIfAbsent(
-                List.of(cover.sources().size(), cover.targets().size(), reads), ignored -> computeOverlapShare(cover, reads));
+                List.of(cover.sources().size(), cover.targets().size(), reads),
+                ignored -> computeOverlapShare(cover, reads));
     }
 
     private static double computeOverlapShare(QuorumCover cover, BitSet reads) {
@@ -69,7 +75,8 @@ enum SourceRule {
             for (int readQuorum : listQuorums(targets)) {
                 pairs++;
                 overlappingPairs += reads.stream()
-                                .anyMatch(bit -> ((writeQuorum >> (bit % sources)) & (readQuorum >> (bit / sources)) & 1) == 1)
+                                .anyMatch(bit ->
+                                        ((writeQuorum >> (bit % sources)) & (readQuorum >> (bit / sources)) & 1) == 1)
                         ? 1
                         : 0;
             }

@@ -57,7 +57,8 @@ class SourceRulesBenchmark {
         });
     }
 
-    private static void printComparison(String label, int rings, Function<Random, DefaultSourceAssignment> ringFactory) {
+    private static void printComparison(
+            String label, int rings, Function<Random, DefaultSourceAssignment> ringFactory) {
         Map<SourceRule, List<Result>> results = new EnumMap<>(SourceRule.class);
         for (int seed = 0; seed < rings; seed++) {
             DefaultSourceAssignment assignment = ringFactory.apply(new Random(seed));
@@ -142,7 +143,8 @@ class SourceRulesBenchmark {
                 .mapToLong(round -> {
                     long before = cpuNanos();
                     DefaultSourceAssignment assignment = new DefaultSourceAssignment(replicas, ring.rebuildNodes());
-                    List<KeyspaceToRebuild> keyspaces = List.of(new KeyspaceToRebuild("orders", assignment, 10_000_000_000_000L));
+                    List<KeyspaceToRebuild> keyspaces =
+                            List.of(new KeyspaceToRebuild("orders", assignment, 10_000_000_000_000L));
                     assertThat(RebuildPlan.of(
                                             keyspaces,
                                             new StreamedRanges(keyspaces),

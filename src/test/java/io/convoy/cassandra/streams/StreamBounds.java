@@ -22,13 +22,16 @@ public final class StreamBounds {
         return busiestSourceSeconds(keyspaces, SourceRule.PLAIN, bytesPerSecond);
     }
 
-    private static double busiestSourceSeconds(List<KeyspaceToRebuild> keyspaces, SourceRule rule, double bytesPerSecond) {
+    private static double busiestSourceSeconds(
+            List<KeyspaceToRebuild> keyspaces, SourceRule rule, double bytesPerSecond) {
         Map<String, Double> bytesBySource = new HashMap<>();
         KeyspaceToRebuild firstKeyspace = keyspaces.get(0);
-        double totalBytes = keyspaces.stream().mapToDouble(KeyspaceToRebuild::bytesPerNode).sum();
+        double totalBytes =
+                keyspaces.stream().mapToDouble(KeyspaceToRebuild::bytesPerNode).sum();
         DefaultSourceAssignment assignment = firstKeyspace.defaultAssignment();
         for (int range = 0; range < assignment.ranges().size(); range++) {
-            QuorumCover cover = assignment.ring().createQuorumCover(assignment.ranges().get(range), assignment.rebuildNodes());
+            QuorumCover cover =
+                    assignment.ring().createQuorumCover(assignment.ranges().get(range), assignment.rebuildNodes());
             double bytes = firstKeyspace.estimateRangeBytes(range) * totalBytes / firstKeyspace.bytesPerNode();
             rule.selectReads(cover, assignment).stream()
                     .forEach(read -> bytesBySource.merge(

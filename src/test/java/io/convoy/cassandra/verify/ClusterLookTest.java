@@ -38,7 +38,8 @@ class ClusterLookTest {
 
         assertThat(RepairClusterSnapshot.hasSingleSchemaVersion(apart, Set.of("10.0.0.1", "10.0.0.2")))
                 .isFalse();
-        assertThat(RepairClusterSnapshot.hasSingleSchemaVersion(apart, Set.of("10.0.0.1"))).isTrue();
+        assertThat(RepairClusterSnapshot.hasSingleSchemaVersion(apart, Set.of("10.0.0.1")))
+                .isTrue();
     }
 
     private static Ring ring(String address) {

@@ -2,8 +2,8 @@ package io.convoy.cassandra.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.cassandra.rows.SampleSubrangeProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.StepMemoryRoundTrip;
@@ -26,7 +26,11 @@ class ComparisonMemoryTest {
                             80_000,
                             "0 1z",
                             Map.of(77, new RunningRepair(3, 1_700_000_000_000L)),
-                            Map.of(77, RepairAttempts.NONE.withTablesFingerprint("tables").withFailure("broken")))),
+                            Map.of(
+                                    77,
+                                    RepairAttempts.NONE
+                                            .withTablesFingerprint("tables")
+                                            .withFailure("broken")))),
             Map.of(new TablePart("shop", "orders", new TokenSubrange(-5, 17)), SampleSubrangeProgress.interrupted()),
             Map.of("shop", new ComparedRows(2, 1_000)),
             Map.of("10.0.0.1", NOON),
@@ -34,7 +38,8 @@ class ComparisonMemoryTest {
 
     @Test
     void itIsTheSameAfterItWasWrittenAndRead() {
-        assertThat(StepMemoryRoundTrip.writeAndReadBack(SOME, ComparisonMemory.class)).isEqualTo(SOME);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(SOME, ComparisonMemory.class))
+                .isEqualTo(SOME);
     }
 
     @Test
@@ -42,15 +47,18 @@ class ComparisonMemoryTest {
         String old =
                 "{\"trees\":{\"running\":{},\"results\":{},\"tries\":{}},\"slices\":{},\"seen\":\"2026-11-20T12:00:00Z\"}";
 
-        assertThat(new JsonStepMemory(Optional.of(old)).deserialize(ComparisonMemory.class)).isEmpty();
+        assertThat(new JsonStepMemory(Optional.of(old)).deserialize(ComparisonMemory.class))
+                .isEmpty();
     }
 
     @Test
     void whatWasComparedIsKnownUntilNobodyHasLookedForAsLongAsHintsAreKept() {
         StepMemory<ComparisonMemory> memory = new StepMemory<>(Optional.of(SOME));
 
-        assertThat(ComparisonMemory.loadUnlessStale(memory, NOON.plus(Duration.ofHours(2)))).isEqualTo(SOME);
-        assertThat(ComparisonMemory.loadUnlessStale(memory, NOON.plus(Duration.ofHours(3))).trees())
+        assertThat(ComparisonMemory.loadUnlessStale(memory, NOON.plus(Duration.ofHours(2))))
+                .isEqualTo(SOME);
+        assertThat(ComparisonMemory.loadUnlessStale(memory, NOON.plus(Duration.ofHours(3)))
+                        .trees())
                 .isEmpty();
     }
 
@@ -67,8 +75,8 @@ class ComparisonMemoryTest {
 
     @Test
     void aNodeMayHaveBeenDownSinceTheLastLook() {
-        ComparisonMemory later =
-                new ComparisonMemory(SOME.trees(), SOME.openParts(), SOME.equalRows(), SOME.downSince(), NOON.plusSeconds(5));
+        ComparisonMemory later = new ComparisonMemory(
+                SOME.trees(), SOME.openParts(), SOME.equalRows(), SOME.downSince(), NOON.plusSeconds(5));
 
         assertThat(later.updateDownSince(Set.of("10.0.0.1", "10.0.0.3")))
                 .isEqualTo(Map.of("10.0.0.1", NOON, "10.0.0.3", NOON.plusSeconds(5)));

@@ -3,9 +3,9 @@ package io.convoy.cassandra.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.Keyspace;
-import io.convoy.cassandra.rows.TokenSubrange;
-import io.convoy.cassandra.rows.SubrangeProgress;
 import io.convoy.cassandra.rows.SampleSubrangeProgress;
+import io.convoy.cassandra.rows.SubrangeProgress;
+import io.convoy.cassandra.rows.TokenSubrange;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
@@ -65,7 +65,8 @@ class ComparisonReportTest {
         ComparisonMemory down =
                 new ComparisonMemory(Map.of("shop", ALL), open, Map.of(), Map.of("10.0.0.1", NOON), NOON);
 
-        assertThat(report(down).decideOutcome(true, false, Optional.empty(), "")).isInstanceOf(Outcome.Waiting.class);
+        assertThat(report(down).decideOutcome(true, false, Optional.empty(), ""))
+                .isInstanceOf(Outcome.Waiting.class);
         assertThat(outcome(unreadable, Optional.empty())).isInstanceOf(Outcome.Failed.class);
         assertThat(report(down).listUncomparableTables())
                 .extracting(StepObjection::name)

@@ -15,7 +15,8 @@ class NearbyNodesTest {
         Set<String> up = new TreeSet<>(List.of("a", "b", "c"));
 
         assertThat(IntStream.range(0, 4)
-                        .mapToObj(failures -> ReadCoordinatorSelector.chooseAddress(List.of("gone", "c", "b"), up, failures)))
+                        .mapToObj(failures ->
+                                ReadCoordinatorSelector.chooseAddress(List.of("gone", "c", "b"), up, failures)))
                 .containsExactly("c", "b", "a", "c");
     }
 }

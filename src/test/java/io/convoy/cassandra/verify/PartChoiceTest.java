@@ -26,7 +26,10 @@ class PartChoiceTest {
 
         List<RepairCommand> sample = choice.selectCommands(PARTS, "place");
 
-        assertThat(sample).hasSize(100).isEqualTo(choice.selectCommands(PARTS, "place")).isNotEqualTo(choice.selectCommands(PARTS, "another"));
+        assertThat(sample)
+                .hasSize(100)
+                .isEqualTo(choice.selectCommands(PARTS, "place"))
+                .isNotEqualTo(choice.selectCommands(PARTS, "another"));
         assertThat(choice.describeCertainty(sample.size()))
                 .hasValue("Only 10 % of its parts, chosen at random, were compared (100): with a certainty of 95 %,"
                         + " fewer than 3.0 % of all parts differ");

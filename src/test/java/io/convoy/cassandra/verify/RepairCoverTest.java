@@ -18,7 +18,8 @@ class RepairCoverTest {
 
     @Test
     void inASmallClusterOneCommandDoesEverything() {
-        List<RepairCommand> commands = RepairCommandPlanner.planCommands("orders", ring(12, 3), nodes(3), new RepairSize(GIBIBYTE, 5));
+        List<RepairCommand> commands =
+                RepairCommandPlanner.planCommands("orders", ring(12, 3), nodes(3), new RepairSize(GIBIBYTE, 5));
 
         assertThat(commands).singleElement().satisfies(command -> {
             assertThat(command.ranges()).hasSize(12);
@@ -30,7 +31,8 @@ class RepairCoverTest {
     void inALargeOneEveryRangeIsCoveredOnceByOneOfItsReplicasAndNoCommandIsLarge() {
         List<OwnedRange> ring = ring(600, 100);
 
-        List<RepairCommand> commands = RepairCommandPlanner.planCommands("orders", ring, nodes(100), new RepairSize(1_000 * GIBIBYTE, 20));
+        List<RepairCommand> commands =
+                RepairCommandPlanner.planCommands("orders", ring, nodes(100), new RepairSize(1_000 * GIBIBYTE, 20));
 
         assertThat(commands.stream().flatMap(command -> command.ranges().stream()))
                 .containsExactlyInAnyOrderElementsOf(

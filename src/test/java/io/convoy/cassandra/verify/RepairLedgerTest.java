@@ -20,7 +20,8 @@ class RepairLedgerTest {
     private static final int NODES = 100;
     private static final Set<String> LIVE = nodes(NODES);
     private static final RepairSize TERABYTES = new RepairSize(300L << 40, 20);
-    private static final List<RepairCommand> COMMANDS = RepairCommandPlanner.planCommands("orders", ring(), LIVE, TERABYTES);
+    private static final List<RepairCommand> COMMANDS =
+            RepairCommandPlanner.planCommands("orders", ring(), LIVE, TERABYTES);
 
     @Test
     void theProgressOfEightyThousandCommandsIsAFewThousandCharacters() {
@@ -36,7 +37,9 @@ class RepairLedgerTest {
 
         assertThat(memory.completed()).hasSizeLessThan(4_000);
         assertThat(memory.fractionDone()).isBetween(0.4, 0.6);
-        assertThat(ledger("ring", Optional.of(StepMemoryRoundTrip.writeAndReadBack(memory, KeyspaceRepairProgress.class)))
+        assertThat(ledger(
+                                "ring",
+                                Optional.of(StepMemoryRoundTrip.writeAndReadBack(memory, KeyspaceRepairProgress.class)))
                         .toMemory())
                 .isEqualTo(memory);
     }
@@ -50,7 +53,8 @@ class RepairLedgerTest {
         RepairLedger again = ledger("ring", Optional.of(memory));
         again.reopenCommandsOf("n07");
 
-        assertThat(ledger("other ring", Optional.of(memory)).toMemory().countCompleted()).isZero();
+        assertThat(ledger("other ring", Optional.of(memory)).toMemory().countCompleted())
+                .isZero();
         long withNode = IntStream.range(0, 1_000)
                 .filter(i -> ledger.commandAt(i).nodes().contains("n07"))
                 .count();

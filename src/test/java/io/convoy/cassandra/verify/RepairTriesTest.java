@@ -8,9 +8,18 @@ class RepairTriesTest {
 
     @Test
     void aFailureCountsAsOneOfTheTablesWhenOtherTablesWereSeenMeanwhile() {
-        assertThat(RepairAttempts.NONE.withTablesFingerprint("a").withTablesFingerprint("a").withFailure("broken").haveTablesChanged())
+        assertThat(RepairAttempts.NONE
+                        .withTablesFingerprint("a")
+                        .withTablesFingerprint("a")
+                        .withFailure("broken")
+                        .haveTablesChanged())
                 .isFalse();
-        assertThat(RepairAttempts.NONE.withTablesFingerprint("a").withTablesFingerprint("b").withFailure("broken").withTablesFingerprint("a").haveTablesChanged())
+        assertThat(RepairAttempts.NONE
+                        .withTablesFingerprint("a")
+                        .withTablesFingerprint("b")
+                        .withFailure("broken")
+                        .withTablesFingerprint("a")
+                        .haveTablesChanged())
                 .isTrue();
     }
 

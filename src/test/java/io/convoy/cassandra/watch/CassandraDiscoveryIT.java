@@ -48,7 +48,8 @@ class CassandraDiscoveryIT {
     @Test
     void aRunningClusterReadsBackAsAnInventoryFile() {
         Cluster found = new CassandraDiscovery(rig.connections())
-                .discoverCluster(way(door(ContactPoints.NATIVE_PORT), Optional.of(new SecretReference("env:OPERATOR"))));
+                .discoverCluster(
+                        way(door(ContactPoints.NATIVE_PORT), Optional.of(new SecretReference("env:OPERATOR"))));
 
         assertThat(found.profile().version()).isEqualTo("5.0.9");
         assertThat(found.profile().dataSize()).isPresent();
@@ -67,7 +68,8 @@ class CassandraDiscoveryIT {
     void anAddressWhereNobodyAnswersIsRefusedWithItsName() {
         Endpoint nobody = door(ContactPoints.NATIVE_PORT + 1);
 
-        assertThatThrownBy(() -> new CassandraDiscovery(rig.connections()).discoverCluster(way(nobody, Optional.empty())))
+        assertThatThrownBy(
+                        () -> new CassandraDiscovery(rig.connections()).discoverCluster(way(nobody, Optional.empty())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(nobody.toString());
     }
@@ -82,7 +84,9 @@ class CassandraDiscoveryIT {
                 .until(
                         () -> {
                             for (int read = 0; read < 20; read++) {
-                                clusterConnections.connectToAnyNode().queryRows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
+                                clusterConnections
+                                        .connectToAnyNode()
+                                        .queryRows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
                             }
                             return probe.readLatency(rig.cluster());
                         },

@@ -128,7 +128,8 @@ class ChangedClusterTest {
         eachPosition((cluster, position) -> {
             cluster.keyspaces.remove("shop");
 
-            assertThat(seen(cluster, position)).singleElement().satisfies(difference -> assertThat(difference.toString())
+            assertThat(seen(cluster, position)).singleElement().satisfies(difference -> assertThat(
+                            difference.toString())
                     .startsWith("keyspace shop is gone, expected "));
         });
     }
@@ -258,6 +259,7 @@ class ChangedClusterTest {
     }
 
     private static ChangePlan plan(Topology ring) {
-        return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("fleet", TestClusters.orders(), Optional.of(ring));
+        return new AddDatacenterPlanBuilder(TestClusters.POLICY)
+                .buildPlan("fleet", TestClusters.orders(), Optional.of(ring));
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.base.Refusal;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.CassandraConnections;
-import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.link.CassandraLogins;
+import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Endpoint;
@@ -24,8 +24,8 @@ class DiscoveryLoginTest {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("CONVOY_CASSANDRA_PASSWORD", "own:word", "BAD_CQL", "hunter2");
 
-    private final CassandraLogins logins =
-            new CassandraLogins(new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN));
+    private final CassandraLogins logins = new CassandraLogins(
+            new CredentialResolver(ENVIRONMENT::get, Set.of(OWN)), new CassandraLogins.OwnRole("convoy_admin", OWN));
 
     @Test
     void whoTriesNamesLearnsNothing() {

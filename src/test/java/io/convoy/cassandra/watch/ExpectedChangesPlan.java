@@ -1,8 +1,8 @@
 package io.convoy.cassandra.watch;
 
 import io.convoy.base.StepId;
-import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.CassandraRig;
+import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologyObserver;
 import io.convoy.execution.run.Difference;

@@ -13,8 +13,8 @@ class ForeignRepairsTest {
     void repairsOfOthersAreNamedAndAcceptedOnce() {
         Difference first = ExternalRepairs.toDifferences(Map.of("10.0.0.1", List.of("orders"), "10.0.0.2", List.of()))
                 .get(0);
-        Difference later =
-                ExternalRepairs.toDifferences(Map.of("10.0.0.2", List.of("payments"))).get(0);
+        Difference later = ExternalRepairs.toDifferences(Map.of("10.0.0.2", List.of("payments")))
+                .get(0);
 
         assertThat(Difference.describeDrift(List.of(first)))
                 .contains("a repair that Convoy did not start is running, expected none during the rebuild")

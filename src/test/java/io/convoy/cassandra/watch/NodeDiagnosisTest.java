@@ -60,9 +60,11 @@ class NodeDiagnosisTest {
 
     @Test
     void aFrozenNodeIsUnreachableAndADeadOneStopped() {
-        assertThat(observe(NodeStatusSample.unreachable("no answer within PT5S"), true).lifecycle())
+        assertThat(observe(NodeStatusSample.unreachable("no answer within PT5S"), true)
+                        .lifecycle())
                 .isEqualTo(NodeLifecycle.UNREACHABLE);
-        assertThat(observe(NodeStatusSample.unreachable("Connection refused"), false).lifecycle())
+        assertThat(observe(NodeStatusSample.unreachable("Connection refused"), false)
+                        .lifecycle())
                 .isEqualTo(NodeLifecycle.STOPPED);
     }
 

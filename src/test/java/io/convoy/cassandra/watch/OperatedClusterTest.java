@@ -45,9 +45,13 @@ class OperatedClusterTest {
     void nothingThatTheOperatorDoesOnTheWayIsTold() {
         for (int step = 0; step < plan.steps().size(); step++) {
             Position position = new Position(plan, step, Direction.FORWARD);
-            assertThat(seen(position)).as("before " + plan.steps().get(step).id()).isEmpty();
+            assertThat(seen(position))
+                    .as("before " + plan.steps().get(step).id())
+                    .isEmpty();
             take(plan.steps().get(step).apply());
-            assertThat(seen(position)).as("after " + plan.steps().get(step).id()).isEmpty();
+            assertThat(seen(position))
+                    .as("after " + plan.steps().get(step).id())
+                    .isEmpty();
         }
     }
 

@@ -25,9 +25,9 @@ import io.convoy.inventory.keys.TestStores;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.LabCluster;
@@ -155,7 +155,8 @@ class SecuredClusterIT {
         try (CassandraRig rig = new CassandraRig(moving, SECRETS, Map.of())) {
             Topology topology = new TopologyObserver(rig.connections()).observe(moving);
             assertThat(topology.members()).extracting(RingMember::mode).containsOnly("NORMAL");
-            ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", moving, Optional.of(topology));
+            ChangePlan plan =
+                    new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", moving, Optional.of(topology));
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
 
             assertThat(plan.steps())
@@ -176,7 +177,8 @@ class SecuredClusterIT {
             assertThat(SuperuserAndClientSteps.proveNoClients(
                             rig, "dc_old", new KnownTools(List.of("cassandra"), List.of())))
                     .anyMatch(line -> line.contains("counted no request"));
-            assertThat(new NodeLocalTables(rig.clusterConnections().cqlNode(door.host())).listRepairingKeyspaces()).isEmpty();
+            assertThat(new NodeLocalTables(rig.clusterConnections().cqlNode(door.host())).listRepairingKeyspaces())
+                    .isEmpty();
             new RequestCountScenario(rig, door.host()).run(topology.members().size());
         }
     }
@@ -231,7 +233,8 @@ class SecuredClusterIT {
         Cluster found = discover(DOOR, with("jmx.command", "relay"));
 
         try (CassandraRig rig = new CassandraRig(found, SECRETS, Map.of("relay", RELAY))) {
-            assertThat(rig.clusterConnections().storageService("127.13.1.2").operationMode()).isEqualTo("NORMAL");
+            assertThat(rig.clusterConnections().storageService("127.13.1.2").operationMode())
+                    .isEqualTo("NORMAL");
         }
         assertThat(jmxComplaint(DOOR, with("jmx.command", "nobody")))
                 .contains("not set in the server's configuration: convoy.cassandra.nodes.jmx-commands.nobody");
@@ -239,7 +242,8 @@ class SecuredClusterIT {
 
     private static Cluster discover(Endpoint door, Map<String, String> keys) {
         Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
-        try (CassandraRig rig = new CassandraRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of("relay", RELAY))) {
+        try (CassandraRig rig =
+                new CassandraRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of("relay", RELAY))) {
             return new CassandraDiscovery(rig.connections()).discoverCluster(way);
         }
     }
@@ -251,9 +255,9 @@ class SecuredClusterIT {
     private static String jmxComplaint(Endpoint door, Map<String, String> keys) {
         Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
         try (CassandraRig rig = new CassandraRig(RingToInventoryMapper.createPlaceholder(way), SECRETS, Map.of())) {
-            return String.valueOf(
-                    catchThrowable(() -> rig.clusterConnections().storageService(door.host()).operationMode())
-                            .getMessage());
+            return String.valueOf(catchThrowable(() ->
+                            rig.clusterConnections().storageService(door.host()).operationMode())
+                    .getMessage());
         }
     }
 

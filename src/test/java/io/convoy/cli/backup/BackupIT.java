@@ -1,10 +1,10 @@
 package io.convoy.cli.backup;
 
-import io.convoy.api.audit.AuditVerificationBody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerificationFormatter;
@@ -96,7 +96,9 @@ class BackupIT {
         client.post(runPath("gated") + "/retry", Map.of());
         answerGateAndAwaitSuccess();
         JsonNode verdict = verifyAudit(restoredCheckpoints);
-        assertThat(AuditVerificationFormatter.isSuccessful(ApiResponses.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
+        assertThat(AuditVerificationFormatter.isSuccessful(ApiResponses.read(verdict, AuditVerificationBody.class)))
+                .as("%s", verdict)
+                .isTrue();
         assertThat(verifyAudit(List.of(laterCheckpoint)).path("intact").asBoolean())
                 .as("a checkpoint from after the backup shows what was lost")
                 .isFalse();

@@ -129,7 +129,8 @@ class DatabaseTroubleIT {
             assertThat(world.deliveries())
                     .hasEntrySatisfying(webhook, times -> assertThat(times).isGreaterThan(1));
         }
-        assertThat(runs.readAttempts(cell.run())).containsExactlyInAnyOrder("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
+        assertThat(runs.readAttempts(cell.run()))
+                .containsExactlyInAnyOrder("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
         awaitThat("ready again", () -> convoy.client().isReady());
         theAuditIsWhole();
     }

@@ -92,7 +92,8 @@ public final class KillRuns implements AutoCloseable {
             connection.setAutoCommit(false);
             Step step = cell.kind().createStep(cell.node());
             List<PlannedStep> steps = List.of(
-                    plannedStep(KillCell.FIRST_STEP, step, cell.kind().isUndone()), plannedStep(KillCell.LAST_STEP, KillKind.webhook(), false));
+                    plannedStep(KillCell.FIRST_STEP, step, cell.kind().isUndone()),
+                    plannedStep(KillCell.LAST_STEP, KillKind.webhook(), false));
             insertRun(cell.run(), cell.cluster(), steps, cell.kind().isUndone());
             if (cell.isUnderWay()) {
                 executeUpdate(INSERT_OPEN_ATTEMPT, cell.run().value(), cell.direction());
@@ -142,12 +143,19 @@ public final class KillRuns implements AutoCloseable {
         return "talk-" + run.toString().substring(0, 8);
     }
 
-    private void insertRun(RunId run, String cluster, List<PlannedStep> steps, boolean isRollingBack) throws SQLException {
+    private void insertRun(RunId run, String cluster, List<PlannedStep> steps, boolean isRollingBack)
+            throws SQLException {
         ChangePlan plan =
                 new ChangePlan("kill", new ClusterName(cluster), "test", "Counts.", List.of(), List.of(), steps);
         String digest = PlanSerializer.digestOf(plan).value();
         executeUpdate(INSERT_PLAN, cluster, digest, PlanSerializer.toYaml(plan));
-        executeUpdate(INSERT_RUN, run.value(), cluster, digest, isRollingBack ? "ROLLING_BACK" : "RUNNING", isRollingBack ? "BACK" : "FORWARD");
+        executeUpdate(
+                INSERT_RUN,
+                run.value(),
+                cluster,
+                digest,
+                isRollingBack ? "ROLLING_BACK" : "RUNNING",
+                isRollingBack ? "BACK" : "FORWARD");
         if (isRollingBack) {
             executeUpdate(INSERT_DONE_ATTEMPT, run.value());
         }

@@ -14,7 +14,8 @@ public record WebhookOnlyRuns(List<RunId> runs, FakeExternalSystems externalSyst
 
     private static final int STEPS = 6;
 
-    public static WebhookOnlyRuns start(int runs, ConvoyClient client, KillRuns database, FakeExternalSystems externalSystems) throws SQLException {
+    public static WebhookOnlyRuns start(
+            int runs, ConvoyClient client, KillRuns database, FakeExternalSystems externalSystems) throws SQLException {
         return new WebhookOnlyRuns(database.startWebhookRuns(client, runs, STEPS, Duration.ZERO), externalSystems);
     }
 

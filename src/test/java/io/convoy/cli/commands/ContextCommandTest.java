@@ -76,7 +76,8 @@ class ContextCommandTest {
                 .isEqualTo(URI.create("https://convoy.example.com/ui"));
 
         Files.delete(token);
-        assertThatThrownBy(() -> contexts.createClient("production", NOTHING_SET)).hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> contexts.createClient("production", NOTHING_SET))
+                .hasMessageContaining("cannot be read");
     }
 
     @Test

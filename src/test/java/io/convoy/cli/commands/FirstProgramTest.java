@@ -63,7 +63,9 @@ class FirstProgramTest {
     private String type(String line) throws IOException {
         String[] parts =
                 renamed(line).replace("'kind=*'", "'name=*-" + own + "'").split(" > ", 2);
-        CommandOutput answer = line.contains("simulate") ? CliRunner.runWithoutServer(words(parts[0])) : CliRunner.run(words(parts[0]));
+        CommandOutput answer = line.contains("simulate")
+                ? CliRunner.runWithoutServer(words(parts[0]))
+                : CliRunner.run(words(parts[0]));
         assertThat(answer.exitCode()).as(line + ": " + answer.err()).isZero();
         if (parts.length == 2) {
             Files.writeString(directory.resolve(parts[1]), answer.out());

@@ -167,7 +167,8 @@ class ManualProvisioningTest {
         importAndPlan(firstMove);
         importFile(firstMove.replace("7 * 7", "8"));
 
-        assertThat(CliRunner.run("approve", cluster, "--comment", "read").err()).contains("stale", "target.settings.note");
+        assertThat(CliRunner.run("approve", cluster, "--comment", "read").err())
+                .contains("stale", "target.settings.note");
     }
 
     private void awaitEverywhere(String... phrases) {

@@ -2,8 +2,8 @@ package io.convoy.cli.demo;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
@@ -74,7 +74,9 @@ final class ClicksAndViews {
     }
 
     static ClicksAndViews start() {
-        TestLab.lab().defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
+        TestLab.lab()
+                .defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders())
+                .start();
         LabCluster oldCluster = TestLab.lab().defineKafkaCluster(OLD.cluster(), OLD.orders());
         List.of(oldCluster, TestLab.lab().defineKafkaCluster(VIEWS.cluster(), VIEWS.orders())).parallelStream()
                 .forEach(LabCluster::start);

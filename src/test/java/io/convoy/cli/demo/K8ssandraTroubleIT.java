@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
+import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabKubernetesCluster;
-import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
 import java.io.IOException;
@@ -119,7 +119,9 @@ class K8ssandraTroubleIT {
     private static void somebodyScalesAnOperatorUp(LabKubernetesClient old, String run) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("spec").put("replicas", 1);
-        old.mergePatch(LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator-cass-operator"), change);
+        old.mergePatch(
+                LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator-cass-operator"),
+                change);
 
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
             assertThat(rig.readOldOperatorReplicas()).containsOnly(0);

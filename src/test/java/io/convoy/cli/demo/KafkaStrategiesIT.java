@@ -131,7 +131,9 @@ class KafkaStrategiesIT {
                         "true",
                         "DigestAuthenticationProvider.superDigest",
                         DigestAuthenticationProvider.generateDigest(SUPERUSER)));
-        TestLab.lab().defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders()).start();
+        TestLab.lab()
+                .defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders())
+                .start();
         start(
                 OLD.onZooKeeper(ensemble.endpoints().get(0) + "/trips"),
                 "{mode: zookeeper, chroot: /trips, credentials: 'env:TRIPS_ZOOKEEPER', servers: " + ensemble.endpoints()

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.RunId;
+import io.convoy.cli.client.FakeExternalSystems;
 import io.convoy.cli.client.KillCell;
 import io.convoy.cli.client.KillFaults;
 import io.convoy.cli.client.KillKind;
 import io.convoy.cli.client.KillPoint;
 import io.convoy.cli.client.KillRuns;
-import io.convoy.cli.client.FakeExternalSystems;
 import io.convoy.cli.client.WebhookOnlyRuns;
 import io.convoy.cli.server.TestPostgres;
 import io.convoy.lab.nodes.TestLab;

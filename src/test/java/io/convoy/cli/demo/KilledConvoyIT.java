@@ -125,7 +125,8 @@ class KilledConvoyIT {
 
         JsonNode end = convoy.awaitEnd(run);
         assertThat(end.path("state").asText()).isEqualTo("ROLLED_BACK");
-        assertThat(SourceFacts.findChangedFacts(before, rig.awaitUnblockedPlan())).isEmpty();
+        assertThat(SourceFacts.findChangedFacts(before, rig.awaitUnblockedPlan()))
+                .isEmpty();
         await().atMost(Duration.ofMinutes(3)).until(convoy::areSchemaChangesAllowed);
         assertThat(allowedToDrop()).isTrue();
         assertThat(eachStepWasDoneAtMostOnce(end)).isTrue();
@@ -211,7 +212,8 @@ class KilledConvoyIT {
     }
 
     private static void execute(String statement) {
-        try (CqlSession session = TestCql.openSession(LabAccounts.operatorLogin(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER))) {
+        try (CqlSession session = TestCql.openSession(
+                LabAccounts.operatorLogin(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER))) {
             session.execute(statement);
         }
     }

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ByteSize;
 import io.convoy.lab.kafkaclients.KafkaTools;
 import io.convoy.lab.kafkaclients.KafkaWitness;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.TestKafka;
@@ -78,10 +78,10 @@ class KilledConvoyKafkaIT {
                         .map(step -> step.path("kind").asText()))
                 .contains("upgrade-quorum", "move-controllers");
         assertThat(convoy.isAuditIntact()).isTrue();
-        await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(TestConvoy.streamItems(convoy.readStatus().path("nodes"))
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
+                        TestConvoy.streamItems(convoy.readStatus().path("nodes"))
                                 .map(node -> node.path("lifecycle").asText()))
-                        .containsExactlyInAnyOrder("DELETED", "DELETED", "DELETED", "RUNNING", "RUNNING", "RUNNING"));
+                .containsExactlyInAnyOrder("DELETED", "DELETED", "DELETED", "RUNNING", "RUNNING", "RUNNING"));
         KafkaTools tools = KafkaTools.of(KafkaLayout.DEFAULT_VERSION, TestKafka.DESTINATION.bootstrapServers());
         assertThat(tools.findMigrationLeftovers(List.of(4, 5, 6))).isEmpty();
         assertThat(tools.listQuorumVoters()).isEqualTo("4,5,6");

@@ -32,7 +32,8 @@ import java.util.concurrent.CompletableFuture;
 record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) implements AutoCloseable {
 
     static OrdersRig start(String directory, ByteSize dataSize) throws IOException {
-        DemoDirectory demoDirectory = new DemoDirectory(Path.of("target", directory).toAbsolutePath());
+        DemoDirectory demoDirectory =
+                new DemoDirectory(Path.of("target", directory).toAbsolutePath());
         TestLab.stopSource();
         demoDirectory.deleteServerData();
         Lab lab = Lab.open(LabHome.standard(), demoDirectory.labDirectory());
@@ -41,7 +42,11 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
         CompletableFuture<TestConvoy> convoyStartup = CompletableFuture.supplyAsync(() -> new TestConvoy(
                 demoDirectory,
                 OrdersDemoCluster.CLUSTER,
-                Map.of("ORDERS_CQL", OrdersDemoCluster.operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", "only-for-this-test")));
+                Map.of(
+                        "ORDERS_CQL",
+                        OrdersDemoCluster.operatorSecret(),
+                        "CONVOY_CASSANDRA_PASSWORD",
+                        "only-for-this-test")));
         source.start();
         source.loadData(dataSize);
         TestConvoy convoy = convoyStartup.join();
@@ -60,7 +65,8 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> assertThat(
                         clients.witness().countMissingByNode(OrdersDemoCluster.targetClientConfig(), acknowledgedRows))
                 .containsOnlyKeys(OrdersDemoCluster.newAddresses())
-                .allSatisfy((node, missingRows) -> assertThat(missingRows).as(node).isZero()));
+                .allSatisfy(
+                        (node, missingRows) -> assertThat(missingRows).as(node).isZero()));
         assertThat(readLoadedIds(OrdersDemoCluster.newAddresses(), OrdersDemoCluster.TARGET_DATACENTER))
                 .isNotEmpty()
                 .isEqualTo(readLoadedIds(OrdersDemoCluster.oldAddresses(), OrdersDemoCluster.SOURCE_DATACENTER));
@@ -109,7 +115,8 @@ record OrdersRig(Lab lab, TestConvoy convoy, CassandraDemoWorkload clients) impl
         assertThat(report.lost() + report.unreadable() + report.missedReads()).isZero();
         assertThat(report.missingByNode())
                 .containsOnlyKeys(nodes)
-                .allSatisfy((node, missingRows) -> assertThat(missingRows).as(node).isZero());
+                .allSatisfy(
+                        (node, missingRows) -> assertThat(missingRows).as(node).isZero());
         assertThat(drops.done()).as(drops.describe()).isPositive();
         assertThat(drops.failures()).as(drops.describe()).isZero();
     }

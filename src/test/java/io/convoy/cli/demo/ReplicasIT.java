@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.base.RunId;
 import io.convoy.cli.client.ApiErrorException;
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.client.FakeExternalSystems;
 import io.convoy.cli.client.KillCell;
 import io.convoy.cli.client.KillKind;
 import io.convoy.cli.client.KillPoint;
 import io.convoy.cli.client.KillRuns;
-import io.convoy.cli.client.FakeExternalSystems;
 import io.convoy.cli.client.WebhookOnlyRuns;
 import io.convoy.cli.server.TestPostgres;
 import java.io.UncheckedIOException;
@@ -117,7 +117,8 @@ class ReplicasIT {
 
     private static TestInstance replica(String name, TestPostgres postgres, FakeExternalSystems world) {
         return new TestInstance(
-                Path.of(System.getProperty("convoy.older.jar", DemoServer.findApplicationJar().toString())),
+                Path.of(System.getProperty(
+                        "convoy.older.jar", DemoServer.findApplicationJar().toString())),
                 PLACE.resolve(name),
                 environment(postgres, world));
     }

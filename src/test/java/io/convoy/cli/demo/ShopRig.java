@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.base.ByteSize;
 import io.convoy.cli.output.RunView;
+import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
-import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestKafka;
@@ -41,8 +41,8 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
         TestKafka.deleteNodes();
         DEMO_DIRECTORY.deleteServerData();
         K8ssandraDemoCluster shop = new K8ssandraDemoCluster(TestLab.lab(), DEMO_DIRECTORY, datacenters);
-        CompletableFuture<TestConvoy> convoyStartup =
-                CompletableFuture.supplyAsync(() -> new TestConvoy(DEMO_DIRECTORY, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
+        CompletableFuture<TestConvoy> convoyStartup = CompletableFuture.supplyAsync(
+                () -> new TestConvoy(DEMO_DIRECTORY, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
         shop.start();
         shop.loadData(ByteSize.parse("8MiB"));
         addReaper(shop, datacenters);
@@ -53,9 +53,13 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
 
     /** Adds Reaper, whose keyspace is one more for which the Kubernetes operators manage the replication. */
     private static void addReaper(K8ssandraDemoCluster shop, List<String> datacenters) {
-        Map<String, Integer> replicationFactors = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
+        Map<String, Integer> replicationFactors =
+                datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
         KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", replicationFactors);
-        DataLoader.load(shop.operatorClientConfig(), new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
+        DataLoader.load(
+                shop.operatorClientConfig(),
+                new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")),
+                progress -> {});
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/spec/reaper");
         shop.kubernetes().oldApi().mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath("shop", "shop"), patch);
@@ -94,7 +98,8 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
         assertThat(readOldOperatorReplicas()).containsOnly(1);
         assertThat(shop.kubernetes().listNewSideResources()).isEmpty();
         // The old Kubernetes operators restore the replication of Cassandra's system keyspaces.
-        await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.findChangedFacts(plan, convoy.createPlan()), List::isEmpty);
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> SourceFacts.findChangedFacts(plan, convoy.createPlan()), List::isEmpty);
     }
 
     void finishAndAssertMigrated() {
@@ -106,13 +111,17 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
     }
 
     private void driveRunToEnd(boolean rollBack, String expectedState) {
-        DemoRunDriver runDriver = new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), workload, rollBack);
+        DemoRunDriver runDriver =
+                new DemoRunDriver(convoy.client(), K8ssandraDemoCluster.CLUSTER.value(), workload, rollBack);
         RunDetail finishedRun = await().atMost(RUN_TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> runDriver.poll(false), runDetail -> runDetail.filter(RunView::isStopped)
-                        .isPresent())
+                .until(
+                        () -> runDriver.poll(false),
+                        runDetail -> runDetail.filter(RunView::isStopped).isPresent())
                 .orElseThrow();
-        assertThat(finishedRun.summary().state()).as(finishedRun.summary().reason()).isEqualTo(expectedState);
+        assertThat(finishedRun.summary().state())
+                .as(finishedRun.summary().reason())
+                .isEqualTo(expectedState);
     }
 
     /** Returns the replica count of each operator deployment in the old Kubernetes cluster. */

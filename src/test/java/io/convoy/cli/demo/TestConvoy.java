@@ -115,8 +115,9 @@ final class TestConvoy implements AutoCloseable {
      */
     void awaitBegun(String runId, String kind) {
         awaitRun(runId, runJson -> streamItems(runJson.path("steps"))
-                .anyMatch(step -> (isStepOfKind(kind, step) || step.path("id").asText().endsWith("-" + kind))
-                        && !step.path("status").asText().equals("PENDING")));
+                .anyMatch(step ->
+                        (isStepOfKind(kind, step) || step.path("id").asText().endsWith("-" + kind))
+                                && !step.path("status").asText().equals("PENDING")));
     }
 
     /** Waits until an attempt at a step of the given kind has failed. */
@@ -166,7 +167,9 @@ final class TestConvoy implements AutoCloseable {
                 kill();
                 restart();
             }
-            operatorActions.getOrDefault(id.substring(id.indexOf('-') + 1), () -> {}).run();
+            operatorActions
+                    .getOrDefault(id.substring(id.indexOf('-') + 1), () -> {})
+                    .run();
             if (Set.of("gate", "leave-clients", "point-of-no-return")
                     .contains(step.path("kind").asText())) {
                 confirmCurrentStep(runId, runJson);

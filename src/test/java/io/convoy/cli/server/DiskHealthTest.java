@@ -12,8 +12,12 @@ class DiskHealthTest {
 
     @Test
     void aFullDiskMakesConvoyNotReady() {
-        assertThat(health.buildResponse(DiskSpaceHealthCheck.MIN_FREE_SPACE.bytes() - 1).getStatus()).isEqualTo(Status.DOWN);
-        assertThat(health.buildResponse(DiskSpaceHealthCheck.MIN_FREE_SPACE.bytes()).getStatus()).isEqualTo(Status.UP);
+        assertThat(health.buildResponse(DiskSpaceHealthCheck.MIN_FREE_SPACE.bytes() - 1)
+                        .getStatus())
+                .isEqualTo(Status.DOWN);
+        assertThat(health.buildResponse(DiskSpaceHealthCheck.MIN_FREE_SPACE.bytes())
+                        .getStatus())
+                .isEqualTo(Status.UP);
     }
 
     @Test

@@ -170,7 +170,9 @@ class OwnPostgresTest {
 
     private static Connection connect(BundledPostgres postgres) throws SQLException {
         return DriverManager.getConnection(
-                postgres.jdbcUrl(), postgres.convoyLogin().user(), postgres.convoyLogin().password());
+                postgres.jdbcUrl(),
+                postgres.convoyLogin().user(),
+                postgres.convoyLogin().password());
     }
 
     private static String text(Statement statement, String sql) throws SQLException {

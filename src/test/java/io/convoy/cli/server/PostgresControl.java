@@ -49,7 +49,8 @@ public record PostgresControl(Path pgCtl, Path dataDirectory) {
     }
 
     public boolean isRunning() throws IOException {
-        return Files.exists(dataDirectory.resolve("postmaster.pid")) && findProcess(dataDirectory).isPresent();
+        return Files.exists(dataDirectory.resolve("postmaster.pid"))
+                && findProcess(dataDirectory).isPresent();
     }
 
     private static ProcessHandle process(Path dataDirectory) throws IOException {
@@ -69,6 +70,8 @@ public record PostgresControl(Path pgCtl, Path dataDirectory) {
     }
 
     private String logPath() {
-        return dataDirectory.resolveSibling(dataDirectory.getFileName() + ".log").toString();
+        return dataDirectory
+                .resolveSibling(dataDirectory.getFileName() + ".log")
+                .toString();
     }
 }

@@ -61,8 +61,10 @@ class ReadinessProbeTest {
 
     @Test
     void withoutAnAddressItAsksTheServerOfTheSameContainer() {
-        assertThat(ReadinessProbe.resolveServerUri(Map.of("CONVOY_PORT", "9090"))).hasToString("http://127.0.0.1:9090");
-        assertThat(ReadinessProbe.resolveServerUri(Map.of(), "http://convoy:8080")).hasToString("http://convoy:8080");
+        assertThat(ReadinessProbe.resolveServerUri(Map.of("CONVOY_PORT", "9090")))
+                .hasToString("http://127.0.0.1:9090");
+        assertThat(ReadinessProbe.resolveServerUri(Map.of(), "http://convoy:8080"))
+                .hasToString("http://convoy:8080");
     }
 
     private int ask() {

@@ -23,7 +23,8 @@ public final class TestPostgres implements AutoCloseable {
 
     public TestPostgres(DemoDirectory demoDirectory) throws IOException, SQLException {
         demoDirectory.deleteServerData();
-        this.launcher = new PostgresLauncher(demoDirectory.home().ensureExists(), administrator, BundledPostgres.findFreePort());
+        this.launcher = new PostgresLauncher(
+                demoDirectory.home().ensureExists(), administrator, BundledPostgres.findFreePort());
         this.postgres = launcher.start();
         this.control = PostgresControl.ofRunning(demoDirectory.home().databaseDirectory());
         try (Connection connection = connect();

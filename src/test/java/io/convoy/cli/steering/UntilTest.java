@@ -20,7 +20,8 @@ class UntilTest {
 
     @Test
     void aTimeWithoutAZoneIsRefusedForNobodyKnowsWhoseItIs() {
-        assertThatThrownBy(() -> EndTimeParser.parse("2027-01-31T06:00", NOW)).hasMessageContaining("not a time with a zone");
+        assertThatThrownBy(() -> EndTimeParser.parse("2027-01-31T06:00", NOW))
+                .hasMessageContaining("not a time with a zone");
         assertThatThrownBy(() -> EndTimeParser.parse("tomorrow", NOW)).hasMessageContaining("8h");
     }
 }

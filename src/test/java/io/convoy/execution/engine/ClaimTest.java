@@ -89,7 +89,8 @@ class ClaimTest {
         ClaimContext held = prospect(GATE, Direction.FORWARD, false, CHANGES, HELD);
 
         assertThat(decide(new RunState.Running(GATE), PAUSE, held))
-                .isEqualTo(new ClaimDecision.ChangeState(new RunState.Paused(GATE, Direction.FORWARD, "Paused by ann"), ANN));
+                .isEqualTo(new ClaimDecision.ChangeState(
+                        new RunState.Paused(GATE, Direction.FORWARD, "Paused by ann"), ANN));
         assertThat(decide(new RunState.Running(GATE), ROLL_BACK, held))
                 .isEqualTo(new ClaimDecision.ChangeState(new RunState.RollingBack(GATE), ANN));
     }
@@ -113,7 +114,8 @@ class ClaimTest {
                     assertThat(told.nextState()).isInstanceOf(RunState.NeedsAttention.class);
                     assertThat(told.nextState().reason()).contains("keyspace ads is there");
                 });
-        assertThat(decide(new RunState.Running(DECOMMISSION), NOTHING, within)).isInstanceOf(ClaimDecision.CallHandler.class);
+        assertThat(decide(new RunState.Running(DECOMMISSION), NOTHING, within))
+                .isInstanceOf(ClaimDecision.CallHandler.class);
     }
 
     @Test
@@ -127,7 +129,8 @@ class ClaimTest {
                 .isEqualTo(new ClaimDecision.ChangeState(new RunState.RollingBack(GATE), Actor.CONVOY));
         assertThat(decide(new RunState.RollingBack(GATE), NOTHING, neverBegun))
                 .isEqualTo(new ClaimDecision.ChangeState(new RunState.RolledBack(), Actor.CONVOY));
-        assertThat(decide(new RunState.RollingBack(GATE), NOTHING, begun)).isInstanceOf(ClaimDecision.CallHandler.class);
+        assertThat(decide(new RunState.RollingBack(GATE), NOTHING, begun))
+                .isInstanceOf(ClaimDecision.CallHandler.class);
     }
 
     @Test
@@ -136,7 +139,8 @@ class ClaimTest {
                 .isInstanceOfSatisfying(
                         ClaimDecision.Withhold.class,
                         held -> assertThat(held.nextState().reason()).contains("cannot be read any more"));
-        assertThat(decide(new RunState.Running(GATE), PAUSE, Optional.empty())).isInstanceOf(ClaimDecision.ChangeState.class);
+        assertThat(decide(new RunState.Running(GATE), PAUSE, Optional.empty()))
+                .isInstanceOf(ClaimDecision.ChangeState.class);
         assertThat(decide(new RunState.Running(GATE), ROLL_BACK, Optional.empty()))
                 .isInstanceOf(ClaimDecision.RejectRequest.class);
     }
@@ -171,7 +175,13 @@ class ClaimTest {
     }
 
     private static ClaimContext leftNoTraces(ClaimContext seen) {
-        return new ClaimContext(seen.plan(), seen.upcomingStep(), seen.previousAttempts(), false, seen.unreportedDrift(), seen.withholdReason());
+        return new ClaimContext(
+                seen.plan(),
+                seen.upcomingStep(),
+                seen.previousAttempts(),
+                false,
+                seen.unreportedDrift(),
+                seen.withholdReason());
     }
 
     private static PlannedStep planned(String id, Step apply, Undo undo) {

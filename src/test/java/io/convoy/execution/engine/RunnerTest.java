@@ -14,11 +14,11 @@ import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StaleEpochException;
-import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
@@ -207,7 +207,8 @@ class RunnerTest {
 
     @Test
     void aWorkerThatSleptThroughATakeoverWritesNothing() {
-        ClaimedStep asleep = rig.ledger.claim(rig.runLease(), rig.clock.instant()).orElseThrow();
+        ClaimedStep asleep =
+                rig.ledger.claim(rig.runLease(), rig.clock.instant()).orElseThrow();
         rig.pollOnce();
         RunState before = rig.state();
 

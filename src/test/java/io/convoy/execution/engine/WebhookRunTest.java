@@ -25,8 +25,8 @@ import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.ConfirmationStore;
-import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.execution.triggers.RecordingRunTriggers;
@@ -146,8 +146,8 @@ class WebhookRunTest {
     @Test
     void aHookThatSaysNotYetThreeTimesIsAskedAgainWhenItWishes() {
         answers.add(Reply.of(202, "3 clients left"));
-        answers.add(Reply.of(
-                200, "{\"answer\": \"not-yet\", \"retryAfter\": \"PT5M\", \"reason\": \"team-b is moving\"}"));
+        answers.add(
+                Reply.of(200, "{\"answer\": \"not-yet\", \"retryAfter\": \"PT5M\", \"reason\": \"team-b is moving\"}"));
         answers.add(new Reply(503, "", List.of("Retry-After", "60")));
 
         runner.poll(new FiredTrigger(run, "test"));

@@ -6,15 +6,15 @@ import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.run.Outcome;
-import io.convoy.execution.run.RollbackPolicy;
 import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RollbackPolicy;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Active;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
-import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
@@ -87,11 +87,15 @@ public final class ModelRun {
     /** Asserts that each guard is necessary: without it, some seed in one of these worlds loses data. */
     public static void assertEveryGuardIsNeeded(List<Function<Random, ModelWorld>> worldFactories) {
         Set<String> guardNames = new TreeSet<>();
-        worldFactories.forEach(worldFactory -> worldFactory.apply(createRandom(0))
+        worldFactories.forEach(worldFactory -> worldFactory
+                .apply(createRandom(0))
                 .guards()
                 .forEach(guard -> guardNames.add(guard.getClass().getName())));
-        assertThat(guardNames).as("guards whose removal loses nothing").isNotEmpty().allMatch(name -> worldFactories.stream()
-                .anyMatch(worldFactory -> losesDataWithout(name, worldFactory)));
+        assertThat(guardNames)
+                .as("guards whose removal loses nothing")
+                .isNotEmpty()
+                .allMatch(
+                        name -> worldFactories.stream().anyMatch(worldFactory -> losesDataWithout(name, worldFactory)));
     }
 
     private static boolean losesDataWithout(String removedGuard, Function<Random, ModelWorld> worldFactory) {
@@ -101,7 +105,9 @@ public final class ModelRun {
                     .filter(guard -> !guard.getClass().getName().equals(removedGuard))
                     .toList();
             return remainingGuards.size() < world.guards().size()
-                    && !new ModelRun(world, remainingGuards, seed).findLostData().isEmpty();
+                    && !new ModelRun(world, remainingGuards, seed)
+                            .findLostData()
+                            .isEmpty();
         });
     }
 
@@ -185,7 +191,8 @@ public final class ModelRun {
     }
 
     private void handleOutcome(Active active, Step step, Position position, Outcome outcome) {
-        String name = active.direction() + " " + world.plan().steps().get(active.step()).id();
+        String name = active.direction() + " "
+                + world.plan().steps().get(active.step()).id();
         if (outcome instanceof Outcome.Done) {
             completeStep(active, name);
         } else if (++polls % POLLS_BEFORE_DECISION == 0) {

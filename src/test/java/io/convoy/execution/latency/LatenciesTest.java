@@ -56,12 +56,16 @@ class LatenciesTest {
 
     @Test
     void aRunHasOneSampleAMinuteAndOfOldOnesOneInTen() {
-        assertThat(latencyStore.listRunsWithoutSample(NOON)).extracting(run -> run.id()).contains(rig.run);
+        assertThat(latencyStore.listRunsWithoutSample(NOON))
+                .extracting(run -> run.id())
+                .contains(rig.run);
         for (int minute = 0; minute < 25; minute++) {
             latencyStore.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(minute, 0));
             latencyStore.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(999, 0));
         }
-        assertThat(latencyStore.listRunsWithoutSample(NOON)).extracting(run -> run.id()).doesNotContain(rig.run);
+        assertThat(latencyStore.listRunsWithoutSample(NOON))
+                .extracting(run -> run.id())
+                .doesNotContain(rig.run);
 
         latencyStore.downsample(NOON.plusSeconds(20 * 60));
 
@@ -76,13 +80,15 @@ class LatenciesTest {
     @Test
     void whereThereIsNoRoomForAllTheWorstIsShown() {
         ClusterName cluster = fleet.importAndApprove(1, Duration.ofHours(1)).get(0);
-        RunId run =
-                PretendedFleet.inTransaction(() -> fleet.startRun(cluster, "felt")).id();
+        RunId run = PretendedFleet.inTransaction(() -> fleet.startRun(cluster, "felt"))
+                .id();
         latencyStore.saveSample(run, NOON, felt(500, 0));
         latencyStore.saveSample(run, NOON.plusSeconds(60), felt(20, 3));
         latencyStore.saveSample(run, NOON.plusSeconds(120), felt(30, 0));
 
-        assertThat(latencyStore.listSamples(run, 2)).extracting(LatencySample::latency).containsExactly(felt(20, 3), felt(30, 0));
+        assertThat(latencyStore.listSamples(run, 2))
+                .extracting(LatencySample::latency)
+                .containsExactly(felt(20, 3), felt(30, 0));
         given().get("/api/v1/runs/" + run + "/latencies")
                 .then()
                 .statusCode(200)

@@ -12,17 +12,17 @@ import io.convoy.base.Digest;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.ClaimedStep;
-import io.convoy.execution.engine.RunPolicies;
-import io.convoy.execution.engine.RunLedger;
 import io.convoy.execution.engine.RunCommands;
-import io.convoy.execution.engine.Runner;
+import io.convoy.execution.engine.RunLedger;
+import io.convoy.execution.engine.RunPolicies;
 import io.convoy.execution.engine.RunService;
+import io.convoy.execution.engine.Runner;
 import io.convoy.execution.engine.ScriptedHandlers;
 import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.guard.RunWatchers;
 import io.convoy.execution.store.ConfirmationStore;
-import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.execution.triggers.RecordingRunTriggers;
@@ -86,7 +86,8 @@ public final class RunRig {
                 new RunWatchers(List.of()),
                 inventory,
                 clock);
-        runs = new RunService(store, factory.confirmations, plans, new RunCommands(store, triggers, policies, clock), clock);
+        runs = new RunService(
+                store, factory.confirmations, plans, new RunCommands(store, triggers, policies, clock), clock);
         run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();
     }
@@ -197,7 +198,9 @@ public final class RunRig {
     }
 
     public List<AuditEntry> findAuditEntries(String action) {
-        return listAuditEntries().stream().filter(entry -> entry.act().act().equals(action)).toList();
+        return listAuditEntries().stream()
+                .filter(entry -> entry.act().act().equals(action))
+                .toList();
     }
 
     private List<AuditEntry> listAuditEntries() {

@@ -69,7 +69,7 @@ class RunStateTest {
                 new Succeeded(),
                 new RolledBack());
 
-        assertThat(states)
-                .allSatisfy(state -> assertThat(StateColumns.of(state).toRunState()).isEqualTo(state));
+        assertThat(states).allSatisfy(state -> assertThat(StateColumns.of(state).toRunState())
+                .isEqualTo(state));
     }
 }

@@ -24,7 +24,8 @@ class SetbacksTest {
         FailureCounters two = half(half(FailureCounters.NONE).withSuccessfulPoll());
 
         assertThat(two.attempts()).isEqualTo(2);
-        assertThat(two.withFailedAttempt(OptionalDouble.of(0.4), "another", NOON).attempts())
+        assertThat(two.withFailedAttempt(OptionalDouble.of(0.4), "another", NOON)
+                        .attempts())
                 .isEqualTo(3);
     }
 
@@ -39,8 +40,9 @@ class SetbacksTest {
 
     @Test
     void whereNothingIsMeasuredWhatItRemembersTellsHowFarItCame() {
-        FailureCounters two =
-                FailureCounters.NONE.withFailedAttempt(UNMEASURED, "node 1", NOON).withFailedAttempt(UNMEASURED, "node 1", NOON);
+        FailureCounters two = FailureCounters.NONE
+                .withFailedAttempt(UNMEASURED, "node 1", NOON)
+                .withFailedAttempt(UNMEASURED, "node 1", NOON);
 
         assertThat(two.attempts()).isEqualTo(2);
         assertThat(two.withFailedAttempt(UNMEASURED, "node 2", NOON).attempts()).isEqualTo(1);

@@ -10,8 +10,8 @@ import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.notes.Waiver;
-import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.Step;
 import java.time.Duration;
@@ -56,8 +56,8 @@ public final class StepDriver {
     /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
     public <S extends Step> List<String> completeStep(StepHandler<S, ?> handler, S step) {
         // Like the engine, the driver keeps polling a blocked step.
-        Outcome finalOutcome =
-                pollUntil(handler, step, outcome -> outcome instanceof Outcome.Done || outcome instanceof Outcome.Failed);
+        Outcome finalOutcome = pollUntil(
+                handler, step, outcome -> outcome instanceof Outcome.Done || outcome instanceof Outcome.Failed);
         if (finalOutcome instanceof Outcome.Done done) {
             return done.evidence();
         }
@@ -134,7 +134,9 @@ public final class StepDriver {
 
             @Override
             public Outcome advance(S step, StepContext context, StepMemory<M> memory) {
-                return deletionGuards.check(step, position, context).orElseGet(() -> handler.advance(step, context, memory));
+                return deletionGuards
+                        .check(step, position, context)
+                        .orElseGet(() -> handler.advance(step, context, memory));
             }
         };
     }
@@ -149,7 +151,8 @@ public final class StepDriver {
                 new StepContext(RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty(), notes);
         JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
-            lastOutcome = handler.advance(step, context, jsonMemory.deserialize(handler.memoryType()).orElseThrow());
+            lastOutcome = handler.advance(
+                    step, context, jsonMemory.deserialize(handler.memoryType()).orElseThrow());
         } catch (RuntimeException e) {
             if (!endsAttempt.test(e)) {
                 throw e;

@@ -49,8 +49,8 @@ class AbandonedFreezeTest {
         RunRig rig = parts.startRun(cluster -> RunRig.plan(cluster, List.of(freeze)));
         rig.scripts.scriptOutcomes("freeze-schema", RunRig.waitingOutcome());
         rig.pollOnce();
-        Cluster cluster =
-                TestClusters.withTargetDatacenter("frozen-" + rig.run.value().toString().substring(0, 8));
+        Cluster cluster = TestClusters.withTargetDatacenter(
+                "frozen-" + rig.run.value().toString().substring(0, 8));
         freezes.requestFreeze(cluster.name(), rig.run, "rebuild");
         reconciler.reconcile(leases, cluster);
         assertThat(freezes.find(cluster.name())).isPresent();

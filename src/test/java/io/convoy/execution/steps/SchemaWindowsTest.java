@@ -24,7 +24,8 @@ class SchemaWindowsTest {
     @Test
     void aDatacenterLeavesFromTheFirstDecommissionUntilItIsOutOfSystemAuth() {
         for (ChangePlan plan : List.of(provisioned, operated)) {
-            assertThat(listSteps(plan, Direction.FORWARD, position -> SchemaWindows.isDatacenterLeaving(position, true)))
+            assertThat(listSteps(
+                            plan, Direction.FORWARD, position -> SchemaWindows.isDatacenterLeaving(position, true)))
                     .containsExactly(
                             "decommission-127.1.1.1",
                             "decommission-127.1.1.2",
@@ -35,13 +36,15 @@ class SchemaWindowsTest {
 
     @Test
     void aRunThatWaitsBeforeItsFirstDecommissionWithholdsNothing() {
-        assertThat(listSteps(provisioned, Direction.FORWARD, position -> SchemaWindows.isDatacenterLeaving(position, false)))
+        assertThat(listSteps(
+                        provisioned, Direction.FORWARD, position -> SchemaWindows.isDatacenterLeaving(position, false)))
                 .containsExactly("decommission-127.1.1.2", "decommission-127.1.1.3", "withdraw-system_auth");
     }
 
     @Test
     void inARollbackTheNewDatacenterLeavesUntilSystemAuthIsRestored() {
-        assertThat(listSteps(provisioned, Direction.BACK, position -> SchemaWindows.isDatacenterLeaving(position, true)))
+        assertThat(listSteps(
+                        provisioned, Direction.BACK, position -> SchemaWindows.isDatacenterLeaving(position, true)))
                 .startsWith("settle-system_auth")
                 .endsWith("provision-dc_new", "join-dc_new");
         assertThat(listSteps(operated, Direction.BACK, position -> SchemaWindows.isDatacenterLeaving(position, true)))

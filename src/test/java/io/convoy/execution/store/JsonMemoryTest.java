@@ -51,7 +51,8 @@ class JsonMemoryTest {
 
     @Test
     void whatIsInAnotherFormIsForgottenInsteadOfHalfUnderstood() {
-        JsonStepMemory older = new JsonStepMemory(Optional.of("{\"at\": \"2026-11-20T12:00:00Z\", \"since\": \"noon\"}"));
+        JsonStepMemory older =
+                new JsonStepMemory(Optional.of("{\"at\": \"2026-11-20T12:00:00Z\", \"since\": \"noon\"}"));
 
         assertThat(older.deserialize(Notes.class)).isEmpty();
         assertThat(older.currentJson()).isEmpty();

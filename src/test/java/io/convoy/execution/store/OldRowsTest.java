@@ -30,8 +30,8 @@ class OldRowsTest {
                     "00000000-0000-0000-0000-000000000001",
                     "[{\"subject\":\"keyspace ads\",\"found\":\"there\",\"expected\":\"absent\"}]");
 
-    private final AttemptJsonCodec text =
-            new AttemptJsonCodec(JsonMapper.builder().addModule(new Jdk8Module()).build());
+    private final AttemptJsonCodec text = new AttemptJsonCodec(
+            JsonMapper.builder().addModule(new Jdk8Module()).build());
 
     @Test
     void attemptsAndDifferencesAreReadAsTheyWereWritten() throws SQLException {

@@ -12,6 +12,10 @@ public final class StepMemoryRoundTrip {
     public static <M extends Record> M writeAndReadBack(M memory, Class<M> type) {
         JsonStepMemory jsonMemory = new JsonStepMemory(Optional.empty());
         jsonMemory.deserialize(type).orElseThrow().set(memory);
-        return new JsonStepMemory(jsonMemory.currentJson()).deserialize(type).orElseThrow().get().orElseThrow();
+        return new JsonStepMemory(jsonMemory.currentJson())
+                .deserialize(type)
+                .orElseThrow()
+                .get()
+                .orElseThrow();
     }
 }

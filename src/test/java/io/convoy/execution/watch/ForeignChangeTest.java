@@ -10,8 +10,8 @@ import static org.hamcrest.Matchers.equalTo;
 import io.convoy.PostgresForTests;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
-import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
@@ -136,10 +136,12 @@ class ForeignChangeTest {
         rig.pollUntilIdle();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
-        assertThat(rig.findAuditEntries("cluster.change-accepted")).singleElement().satisfies(entry -> {
-            assertThat(entry.act().actor()).isEqualTo(ANN);
-            assertThat(entry.act().details()).contains("keyspace sudden is new");
-        });
+        assertThat(rig.findAuditEntries("cluster.change-accepted"))
+                .singleElement()
+                .satisfies(entry -> {
+                    assertThat(entry.act().actor()).isEqualTo(ANN);
+                    assertThat(entry.act().details()).contains("keyspace sudden is new");
+                });
     }
 
     @Test

@@ -27,7 +27,8 @@ class SelectorThenTest {
                     .as(pattern)
                     .isTrue();
         }
-        assertThat(RecordedSelector.parse("name=order*ers").matches(named("orders"))).isFalse();
+        assertThat(RecordedSelector.parse("name=order*ers").matches(named("orders")))
+                .isFalse();
     }
 
     private static RecordedClusterAttributes named(String name) {

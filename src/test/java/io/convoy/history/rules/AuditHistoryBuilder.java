@@ -32,7 +32,8 @@ final class AuditHistoryBuilder {
      * clusters are approved.
      */
     static AuditHistoryBuilder of(String document, String... approvedClusters) {
-        AuditHistoryBuilder history = new AuditHistoryBuilder().changeProgram(document).addEntry("wave.started", "pilot", Map.of());
+        AuditHistoryBuilder history =
+                new AuditHistoryBuilder().changeProgram(document).addEntry("wave.started", "pilot", Map.of());
         for (String cluster : approvedClusters) {
             history.approvePlan(cluster);
         }
@@ -132,7 +133,8 @@ final class AuditHistoryBuilder {
     AuditHistoryBuilder addEntry(String action, String subject, Map<String, ?> details) {
         now = now.plus(interval);
         try {
-            AuditAction auditAction = new AuditAction(now, Actor.CONVOY, action, subject, JSON.writeValueAsString(details));
+            AuditAction auditAction =
+                    new AuditAction(now, Actor.CONVOY, action, subject, JSON.writeValueAsString(details));
             entries.add(new AuditEntry(drainedCount + entries.size() + 1, auditAction, ZERO_DIGEST, ZERO_DIGEST));
             return this;
         } catch (JsonProcessingException e) {

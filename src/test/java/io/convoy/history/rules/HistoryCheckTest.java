@@ -1,9 +1,9 @@
 package io.convoy.history.rules;
 
-import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
+import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
 import static io.convoy.history.rules.HistoryFixtures.PASSES_RETURN;
 import static io.convoy.history.rules.HistoryFixtures.TWO_WAVES;
-import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
+import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -47,7 +47,10 @@ class HistoryCheckTest {
     }
 
     @ParameterizedTest(name = "{0}: {1}")
-    @MethodSource({"io.convoy.history.rules.InvalidStartHistories#all", "io.convoy.history.rules.InvalidRunHistories#all"})
+    @MethodSource({
+        "io.convoy.history.rules.InvalidStartHistories#all",
+        "io.convoy.history.rules.InvalidRunHistories#all"
+    })
     void aPlantedViolationIsFound(String rule, String words, AuditHistoryBuilder story) {
         HistoryReport report = story.check();
 

@@ -38,11 +38,14 @@ final class HistoryFixtures {
     }
 
     static AuditHistoryBuilder frozenSchema() {
-        return AuditHistoryBuilder.withOneWave("a").startRun("a").addEntry("schema-freeze.requested", "cluster:a", Map.of("run", runIdOf("a")));
+        return AuditHistoryBuilder.withOneWave("a")
+                .startRun("a")
+                .addEntry("schema-freeze.requested", "cluster:a", Map.of("run", runIdOf("a")));
     }
 
     static AuditHistoryBuilder withLimitRule(String rule) {
-        return AuditHistoryBuilder.of("{'limits':{'rules':[" + rule + "]},'waves':[{'name':'pilot','select':'name=*'}]}", "a", "b");
+        return AuditHistoryBuilder.of(
+                "{'limits':{'rules':[" + rule + "]},'waves':[{'name':'pilot','select':'name=*'}]}", "a", "b");
     }
 
     static Map<String, ?> permitDetails(String expiresAt) {

@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
+import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
 import static io.convoy.history.rules.HistoryFixtures.PASSES_RETURN;
 import static io.convoy.history.rules.HistoryFixtures.frozenSchema;
-import static io.convoy.history.rules.HistoryFixtures.withLimitRule;
 import static io.convoy.history.rules.HistoryFixtures.permitDetails;
-import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
+import static io.convoy.history.rules.HistoryFixtures.withLimitRule;
 
 import java.util.Map;
 import java.util.stream.Stream;
@@ -50,7 +50,8 @@ final class InvalidRunHistories {
                 violationCase(
                         "limit",
                         "migrating or soaking: a",
-                        AuditHistoryBuilder.of("{'waves':[{'name':'pilot','select':'name=*','clusterSoak':'PT1H'}]}", "a", "b")
+                        AuditHistoryBuilder.of(
+                                        "{'waves':[{'name':'pilot','select':'name=*','clusterSoak':'PT1H'}]}", "a", "b")
                                 .migrateCluster("a")
                                 .startRun("b")),
                 violationCase(
@@ -101,7 +102,10 @@ final class InvalidRunHistories {
                 violationCase(
                         "once",
                         "is begun a second time",
-                        AuditHistoryBuilder.withOneWave("a").startRun("a").beginStep("a", "one").beginStep("a", "one")),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .startRun("a")
+                                .beginStep("a", "one")
+                                .beginStep("a", "one")),
                 violationCase(
                         "once",
                         "is begun, and the one before is number 0",
@@ -109,7 +113,10 @@ final class InvalidRunHistories {
                 violationCase(
                         "once",
                         "before attempt 1 has ended",
-                        AuditHistoryBuilder.withOneWave("a").startRun("a").beginStep("a", "one").beginStep("a", "one", Map.of("attempt", 2))),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .startRun("a")
+                                .beginStep("a", "one")
+                                .beginStep("a", "one", Map.of("attempt", 2))),
                 violationCase(
                         "once",
                         "although the step was done by entry 7",
@@ -121,7 +128,10 @@ final class InvalidRunHistories {
                 violationCase(
                         "once",
                         "before step one has ended",
-                        AuditHistoryBuilder.withOneWave("a").startRun("a").beginStep("a", "one").beginStep("a", "two")),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .startRun("a")
+                                .beginStep("a", "one")
+                                .beginStep("a", "two")),
                 violationCase(
                         "once",
                         "its run's rollback was started by entry 6",
@@ -171,7 +181,10 @@ final class InvalidRunHistories {
                         "lease",
                         "run x takes the schema freeze that run run-of-a holds",
                         frozenSchema().addEntry("schema-freeze.requested", "cluster:a", Map.of("run", "x"))),
-                violationCase("form", "program.changed cannot be read", AuditHistoryBuilder.withOneWave().changeProgram("{nothing")));
+                violationCase(
+                        "form",
+                        "program.changed cannot be read",
+                        AuditHistoryBuilder.withOneWave().changeProgram("{nothing")));
     }
 
     private static Arguments violationCase(String rule, String expectedMessage, AuditHistoryBuilder history) {

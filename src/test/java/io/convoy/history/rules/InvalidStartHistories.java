@@ -1,13 +1,13 @@
 package io.convoy.history.rules;
 
-import static io.convoy.history.rules.HistoryFixtures.WITH_DEPENDENCY;
-import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
-import static io.convoy.history.rules.HistoryFixtures.WITH_CHANGE_FREEZE;
-import static io.convoy.history.rules.HistoryFixtures.UNDERESTIMATED_STEP;
 import static io.convoy.history.rules.HistoryFixtures.NIGHTLY;
 import static io.convoy.history.rules.HistoryFixtures.OFFICE_HOURS;
 import static io.convoy.history.rules.HistoryFixtures.PILOTS;
 import static io.convoy.history.rules.HistoryFixtures.SLOW_STEP;
+import static io.convoy.history.rules.HistoryFixtures.UNDERESTIMATED_STEP;
+import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
+import static io.convoy.history.rules.HistoryFixtures.WITH_CHANGE_FREEZE;
+import static io.convoy.history.rules.HistoryFixtures.WITH_DEPENDENCY;
 import static io.convoy.history.rules.HistoryFixtures.twoWaves;
 
 import java.time.Duration;
@@ -25,7 +25,10 @@ final class InvalidStartHistories {
 
     static Stream<Arguments> all() {
         return Stream.of(
-                violationCase("approval", "no plan of it was approved", AuditHistoryBuilder.withOneWave().startRun("a")),
+                violationCase(
+                        "approval",
+                        "no plan of it was approved",
+                        AuditHistoryBuilder.withOneWave().startRun("a")),
                 violationCase(
                         "approval",
                         "approval was withdrawn by entry 4",
@@ -41,7 +44,9 @@ final class InvalidStartHistories {
                 violationCase(
                         "approval",
                         "created for plan",
-                        AuditHistoryBuilder.withOneWave("a").createRun("a").admitRun("a", "pilot", Map.of("plan", "x"))),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .createRun("a")
+                                .admitRun("a", "pilot", Map.of("plan", "x"))),
                 violationCase(
                         "again",
                         "has moved by entry 7",
@@ -85,11 +90,15 @@ final class InvalidStartHistories {
                 violationCase(
                         "wave",
                         "stopped since entry 4",
-                        AuditHistoryBuilder.withOneWave("a").addEntry("wave.paused", "pilot", Map.of()).startRun("a")),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .addEntry("wave.paused", "pilot", Map.of())
+                                .startRun("a")),
                 violationCase(
                         "wave",
                         "is in wave pilot",
-                        AuditHistoryBuilder.withOneWave("a").addEntry("wave.started", "x", Map.of()).startRun("a", "x", Map.of())),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .addEntry("wave.started", "x", Map.of())
+                                .startRun("a", "x", Map.of())),
                 violationCase(
                         "wave",
                         "which begins 2026-04-01",
@@ -100,7 +109,10 @@ final class InvalidStartHistories {
                 violationCase(
                         "wave-order",
                         "b of wave pilot, which comes first, has not ended",
-                        twoWaves().migrateCluster("a").advanceBy(Duration.ofHours(3)).startRun("c", "rest", Map.of())),
+                        twoWaves()
+                                .migrateCluster("a")
+                                .advanceBy(Duration.ofHours(3))
+                                .startRun("c", "rest", Map.of())),
                 violationCase(
                         "wave-order",
                         "wave pilot soaks until",
@@ -116,19 +128,27 @@ final class InvalidStartHistories {
                 violationCase(
                         "pilots",
                         "soaks until",
-                        AuditHistoryBuilder.of(PILOTS, "a", "b").migrateCluster("a").startRun("b")),
+                        AuditHistoryBuilder.of(PILOTS, "a", "b")
+                                .migrateCluster("a")
+                                .startRun("b")),
                 violationCase(
                         "dependency",
                         "starts before a",
-                        AuditHistoryBuilder.of(WITH_DEPENDENCY, "a", "b").startRun("a").startRun("b")),
+                        AuditHistoryBuilder.of(WITH_DEPENDENCY, "a", "b")
+                                .startRun("a")
+                                .startRun("b")),
                 violationCase(
                         "dependency",
                         "b, which comes after it",
-                        AuditHistoryBuilder.of(WITH_DEPENDENCY, "a", "b").startRun("b").startRun("a")),
+                        AuditHistoryBuilder.of(WITH_DEPENDENCY, "a", "b")
+                                .startRun("b")
+                                .startRun("a")),
                 violationCase(
                         "window",
                         "outside its windows",
-                        AuditHistoryBuilder.of(OFFICE_HOURS, "a").at("2026-03-02T07:59:00Z").startRun("a")),
+                        AuditHistoryBuilder.of(OFFICE_HOURS, "a")
+                                .at("2026-03-02T07:59:00Z")
+                                .startRun("a")),
                 violationCase(
                         "window",
                         "begins step one, which may take 2 h, until after its window, which ends 2026-03-02T16:00",
@@ -146,11 +166,15 @@ final class InvalidStartHistories {
                 violationCase(
                         "window",
                         "outside its windows",
-                        AuditHistoryBuilder.of(NIGHTLY, "a").at("2026-03-03T04:00:00Z").startRun("a")),
+                        AuditHistoryBuilder.of(NIGHTLY, "a")
+                                .at("2026-03-03T04:00:00Z")
+                                .startRun("a")),
                 violationCase(
                         "window",
                         "in freeze easter",
-                        AuditHistoryBuilder.of(WITH_CHANGE_FREEZE, "a").at("2026-03-04T23:59:00Z").startRun("a")),
+                        AuditHistoryBuilder.of(WITH_CHANGE_FREEZE, "a")
+                                .at("2026-03-04T23:59:00Z")
+                                .startRun("a")),
                 violationCase(
                         "window",
                         "in freeze easter",

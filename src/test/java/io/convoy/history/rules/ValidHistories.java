@@ -1,19 +1,19 @@
 package io.convoy.history.rules;
 
-import static io.convoy.history.rules.HistoryFixtures.WITH_DEPENDENCY;
-import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
-import static io.convoy.history.rules.HistoryFixtures.WITH_CHANGE_FREEZE;
+import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
 import static io.convoy.history.rules.HistoryFixtures.CALIBRATED_STEP;
 import static io.convoy.history.rules.HistoryFixtures.NIGHTLY;
 import static io.convoy.history.rules.HistoryFixtures.OFFICE_HOURS;
 import static io.convoy.history.rules.HistoryFixtures.PASSES_RETURN;
 import static io.convoy.history.rules.HistoryFixtures.PILOTS;
 import static io.convoy.history.rules.HistoryFixtures.SLOW_STEP;
+import static io.convoy.history.rules.HistoryFixtures.UNDO_STEP;
+import static io.convoy.history.rules.HistoryFixtures.WITH_CHANGE_FREEZE;
+import static io.convoy.history.rules.HistoryFixtures.WITH_DEPENDENCY;
 import static io.convoy.history.rules.HistoryFixtures.frozenSchema;
-import static io.convoy.history.rules.HistoryFixtures.withLimitRule;
 import static io.convoy.history.rules.HistoryFixtures.permitDetails;
 import static io.convoy.history.rules.HistoryFixtures.twoWaves;
-import static io.convoy.history.rules.AuditHistoryBuilder.runIdOf;
+import static io.convoy.history.rules.HistoryFixtures.withLimitRule;
 
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +32,10 @@ final class ValidHistories {
         return Stream.of(
                 validCase(
                         "approved again after it has moved",
-                        AuditHistoryBuilder.withOneWave("a").migrateCluster("a").approvePlan("a").startRun("a")),
+                        AuditHistoryBuilder.withOneWave("a")
+                                .migrateCluster("a")
+                                .approvePlan("a")
+                                .startRun("a")),
                 validCase(
                         "skipped and taken up again",
                         AuditHistoryBuilder.withOneWave("a")
@@ -61,10 +64,14 @@ final class ValidHistories {
                                 .startRun("b")),
                 validCase(
                         "in the order of dependencies",
-                        AuditHistoryBuilder.of(WITH_DEPENDENCY, "a", "b").migrateCluster("a").startRun("b")),
+                        AuditHistoryBuilder.of(WITH_DEPENDENCY, "a", "b")
+                                .migrateCluster("a")
+                                .startRun("b")),
                 validCase(
                         "in the owner's morning",
-                        AuditHistoryBuilder.of(OFFICE_HOURS, "a").at("2026-03-02T08:00:00Z").startRun("a")),
+                        AuditHistoryBuilder.of(OFFICE_HOURS, "a")
+                                .at("2026-03-02T08:00:00Z")
+                                .startRun("a")),
                 validCase(
                         "by the clock of the summer",
                         AuditHistoryBuilder.of(OFFICE_HOURS, "a")

@@ -71,8 +71,8 @@ class AnswerReaderTest {
     void whatIsInDoubtIsNoYes() {
         for (String odd : List.of("\"perhaps\"", "\"\"", "null", "{}", "true")) {
             assertThat(read(202, "{\"answer\": " + odd + "}"))
-                    .isInstanceOfSatisfying(
-                            Refused.class, refused -> assertThat(refused.responseText()).contains("not yes, no or not-yet"));
+                    .isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.responseText())
+                            .contains("not yes, no or not-yet"));
         }
         assertThat(read(202, "{\"answer\": \"yes\"}")).isEqualTo(new Agreed(202));
         assertThat(read(200, "{\"answer\": \"not-y")).isInstanceOf(Failed.class);

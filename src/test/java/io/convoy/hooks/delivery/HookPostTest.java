@@ -9,8 +9,8 @@ import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
 import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
-import io.convoy.hooks.delivery.HookReply.Response;
 import io.convoy.hooks.delivery.HookReply.NoResponse;
+import io.convoy.hooks.delivery.HookReply.Response;
 import io.convoy.hooks.delivery.HooksConfig.SubscriberConfig;
 import java.io.IOException;
 import java.net.URI;
@@ -82,8 +82,7 @@ class HookPostTest {
 
     private Reply answer(FakeWebhookReceiver.ReceivedRequest message) {
         return switch (message.path()) {
-            case "/moved" ->
-                new Reply(307, "", List.of("Location", automation().url() + "/ok"));
+            case "/moved" -> new Reply(307, "", List.of("Location", automation().url() + "/ok"));
             case "/endless" -> Reply.of(200, "x".repeat(10 * HookClient.MAX_BODY_BYTES));
             case "/silent" -> keepSilent();
             default -> new Reply(503, "busy", List.of("Retry-After", "7"));
@@ -133,7 +132,8 @@ class HookPostTest {
     }
 
     /** What the convention says, in the words of this test: nothing here is the code that signs. */
-    private static String signature(FakeWebhookReceiver.ReceivedRequest message, byte[] key) throws GeneralSecurityException {
+    private static String signature(FakeWebhookReceiver.ReceivedRequest message, byte[] key)
+            throws GeneralSecurityException {
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(key, "HmacSHA256"));
         String signed = message.header("webhook-id") + "." + message.header("webhook-timestamp") + "." + message.text();

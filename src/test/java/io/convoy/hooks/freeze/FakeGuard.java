@@ -62,8 +62,9 @@ public class FakeGuard implements SchemaGuard {
 
     @Override
     public List<NodeGuardrails> restore(Cluster cluster, List<GuardrailSetting> originals) {
-        originals.stream().filter(setting -> !downNodes.contains(setting.node())).forEach(setting -> settingsByNode(cluster.name())
-                .replace(setting.node(), setting.value()));
+        originals.stream()
+                .filter(setting -> !downNodes.contains(setting.node()))
+                .forEach(setting -> settingsByNode(cluster.name()).replace(setting.node(), setting.value()));
         return readGuardrails(cluster);
     }
 
@@ -78,7 +79,10 @@ public class FakeGuard implements SchemaGuard {
         return downNodes.contains(node)
                 ? new NodeGuardrails(node, false, List.of(), Optional.of("connection refused"))
                 : new NodeGuardrails(
-                        node, value.equals("false"), List.of(new GuardrailSetting(node, DROP_SETTING, value)), Optional.empty());
+                        node,
+                        value.equals("false"),
+                        List.of(new GuardrailSetting(node, DROP_SETTING, value)),
+                        Optional.empty());
     }
 
     private Map<String, String> settingsByNode(ClusterName cluster) {

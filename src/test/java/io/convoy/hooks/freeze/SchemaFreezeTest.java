@@ -97,7 +97,8 @@ class SchemaFreezeTest {
 
     @BeforeEach
     void threeNodesThatLetDropsPassExceptTheLast() {
-        cluster = TestClusters.withTargetDatacenter("fake-" + run.value().toString().substring(0, 8));
+        cluster = TestClusters.withTargetDatacenter(
+                "fake-" + run.value().toString().substring(0, 8));
         name = cluster.name();
         guard.addNode(name, "10.0.0.1", true);
         guard.addNode(name, "10.0.0.2", true);

@@ -11,16 +11,16 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
-import io.convoy.hooks.delivery.WebhookAnswerParser;
-import io.convoy.hooks.delivery.FakeWebhookReceiver;
-import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.hooks.delivery.Delivery;
 import io.convoy.hooks.delivery.DeliveryStore;
+import io.convoy.hooks.delivery.FakeWebhookReceiver;
+import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.hooks.delivery.HookDeliverer;
 import io.convoy.hooks.delivery.HookEvent;
-import io.convoy.hooks.delivery.HookSender;
 import io.convoy.hooks.delivery.HookReceiver;
+import io.convoy.hooks.delivery.HookSender;
 import io.convoy.hooks.delivery.WebhookAnswer;
+import io.convoy.hooks.delivery.WebhookAnswerParser;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -176,7 +176,8 @@ class EventCourierTest {
                 cluster, "io.convoy.test", cluster, Optional.empty(), Optional.of(run), Optional.empty(), Map.of());
         HookDeliverer mortal = new HookDeliverer(post, new LogThatDies(), clock);
 
-        assertThatThrownBy(() -> mortal.deliver(subscription.receiver(), event, WebhookAnswerParser::parseAcknowledgement))
+        assertThatThrownBy(
+                        () -> mortal.deliver(subscription.receiver(), event, WebhookAnswerParser::parseAcknowledgement))
                 .isInstanceOf(IllegalStateException.class);
         caller.deliver(subscription.receiver(), event, WebhookAnswerParser::parseAcknowledgement);
 

@@ -62,7 +62,8 @@ class SubscriptionTest {
     @Test
     void everyEventHasAWordAndAnActThatBringsItAbout() {
         assertThat(EventType.listWireNames()).contains("run.needs-attention", "run.rolled-back", "wave.paused");
-        assertThat(EventType.forAuditAction("step.done.last")).containsExactly(EventType.STEP_DONE, EventType.RUN_SUCCEEDED);
+        assertThat(EventType.forAuditAction("step.done.last"))
+                .containsExactly(EventType.STEP_DONE, EventType.RUN_SUCCEEDED);
         assertThat(EventType.forAuditAction("schema-freeze.requested")).isEmpty();
     }
 

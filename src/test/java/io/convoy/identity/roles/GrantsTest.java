@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class GrantsTest {
 
-    private static final FleetLocation ORDERS = new FleetLocation(Set.of("tenant:acme", "environment:production", "wave:pilot"));
+    private static final FleetLocation ORDERS =
+            new FleetLocation(Set.of("tenant:acme", "environment:production", "wave:pilot"));
 
     @Test
     void aRoleIsWorthNothingOutsideTheScopeThatItIsBoundTo() {
@@ -17,7 +18,8 @@ class GrantsTest {
 
         assertThat(grants.allows(Permission.MOVE_STOP, ORDERS)).isTrue();
         assertThat(grants.allows(Permission.PLAN_APPROVE, ORDERS)).isFalse();
-        assertThat(grants.allows(Permission.MOVE_STOP, FleetLocation.inScope("tenant:other"))).isFalse();
+        assertThat(grants.allows(Permission.MOVE_STOP, FleetLocation.inScope("tenant:other")))
+                .isFalse();
         assertThat(grants.allows(Permission.MOVE_STOP, FleetLocation.FLEET)).isFalse();
     }
 

@@ -39,7 +39,8 @@ class CsvMistakesTest {
                         .replace("node_size", "Node Size")
                         .replace("cluster;kind", "CLUSTER;Kind");
 
-        assertThat(TestFiles.parseFleet(spreadsheet, ImportFormat.CSV)).isEqualTo(TestFiles.parseFleet(RIGHT, ImportFormat.CSV));
+        assertThat(TestFiles.parseFleet(spreadsheet, ImportFormat.CSV))
+                .isEqualTo(TestFiles.parseFleet(RIGHT, ImportFormat.CSV));
     }
 
     @Test
@@ -60,7 +61,10 @@ class CsvMistakesTest {
     void quotedCellsHoldSeparatorsQuotesAndLineBreaks() {
         String quoted = RIGHT.replace(",acme", ",\"acme, \"\"the\nfirst\"\"\"");
 
-        assertThat(TestFiles.parseFleet(quoted, ImportFormat.CSV).clusters().get(0).labels())
+        assertThat(TestFiles.parseFleet(quoted, ImportFormat.CSV)
+                        .clusters()
+                        .get(0)
+                        .labels())
                 .containsEntry("customer", "acme, \"the\nfirst\"");
     }
 
@@ -134,7 +138,10 @@ class CsvMistakesTest {
                 .replace("Env", "environment")
                 .replace("Teir", "tier")
                 .replace("Owner", "team");
-        assertThat(TestFiles.parseFleet(meant, ImportFormat.CSV).clusters().get(0).labels())
+        assertThat(TestFiles.parseFleet(meant, ImportFormat.CSV)
+                        .clusters()
+                        .get(0)
+                        .labels())
                 .isEqualTo(Map.of("Data-Size (TB)", "2", "stage", "x"));
     }
 

@@ -44,7 +44,9 @@ final class LargestFiles {
         files.put("a table of many cells", () -> repeatToMaxSize("cluster,kind,version,host\n", "a,b,c,d\n", ""));
         files.put("a row of many cells", () -> repeatToMaxSize("cluster,kind,version,host\n", "a,", "b\n"));
         files.put("hosts of Ansible", () -> repeatToMaxSize("[kafka]\n", "a\n", ""));
-        files.put("what nodetool prints", () -> repeatToMaxSize("Datacenter: a\nStatus=Up/Down\n", "UN  a  1 KiB  1  r\n", ""));
+        files.put(
+                "what nodetool prints",
+                () -> repeatToMaxSize("Datacenter: a\nStatus=Up/Down\n", "UN  a  1 KiB  1  r\n", ""));
         files.put("brokers", () -> repeatToMaxSize("", "broker.id=1\n", ""));
         files.put("racks times nodes", () -> repeatToMaxSize(HEADER + "clusters:\n", "", "") + clustersWithHugeRacks());
         return files;
@@ -57,7 +59,8 @@ final class LargestFiles {
         StringBuilder yaml = new StringBuilder(original.substring(0, clustersStart));
         for (int copy = 0; copy < 48; copy++) {
             String prefix = "c" + copy + "-";
-            yaml.append(SHARED_WITH_NAMES.matcher(original.substring(clustersStart).replace("\n  - name: ", "\n  - name: " + prefix))
+            yaml.append(SHARED_WITH_NAMES
+                    .matcher(original.substring(clustersStart).replace("\n  - name: ", "\n  - name: " + prefix))
                     .replaceAll(names -> prefix + names.group().replace(", ", ", " + prefix)));
         }
         return yaml.toString();
@@ -81,13 +84,15 @@ final class LargestFiles {
     @SuppressWarnings("SystemOut")
     public static void main(String[] ballastMebibytes) {
         byte[][] ballast = new byte[Integer.parseInt(ballastMebibytes[0])][1 << 20];
-        generateFiles().forEach((name, file) ->
-                System.out.println(name + ": " + describeImport(file.get().getBytes(UTF_8))));
+        generateFiles()
+                .forEach((name, file) -> System.out.println(
+                        name + ": " + describeImport(file.get().getBytes(UTF_8))));
         System.out.println("The others still have " + ballast.length + " MiB");
     }
 
     private static String describeImport(byte[] file) {
-        ImportSources sources = new ImportSources(List.of(new SourceFile("", file)), Optional.empty(), Optional.empty());
+        ImportSources sources =
+                new ImportSources(List.of(new SourceFile("", file)), Optional.empty(), Optional.empty());
         try {
             return InventoryExport.toYaml(new InventoryReader(new ByteSize(MAX_FILE_BYTES))
                                     .readWithReport(sources, "x")

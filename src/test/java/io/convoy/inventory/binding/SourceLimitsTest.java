@@ -121,7 +121,8 @@ class SourceLimitsTest {
         Refusal refusal = assertTimeoutPreemptively(
                 SOON,
                 () -> catchThrowableOfType(Refusal.class, () -> new InventoryReader(ByteSize.parse("16MiB"))
-                        .readWithReport(new ImportSources(List.of(new SourceFile("", file)), format, Optional.empty()), "x")));
+                        .readWithReport(
+                                new ImportSources(List.of(new SourceFile("", file)), format, Optional.empty()), "x")));
         return refusal.problems().get(0).message();
     }
 }

@@ -151,7 +151,8 @@ class TableFormsTest {
             workbook = Objects.requireNonNull(file).readAllBytes();
         }
 
-        ReadResult reading = new InventoryReader(ByteSize.parse("1MiB")).readWithReport(workbook, ImportFormat.XLSX, "fleet");
+        ReadResult reading =
+                new InventoryReader(ByteSize.parse("1MiB")).readWithReport(workbook, ImportFormat.XLSX, "fleet");
 
         assertThat(reading.fleet().clusters())
                 .extracting(cluster ->
@@ -245,7 +246,8 @@ class TableFormsTest {
     }
 
     private static ReadResult read(String table) {
-        return new InventoryReader(ByteSize.parse("1MiB")).readWithReport(table.getBytes(UTF_8), ImportFormat.CSV, "fleet");
+        return new InventoryReader(ByteSize.parse("1MiB"))
+                .readWithReport(table.getBytes(UTF_8), ImportFormat.CSV, "fleet");
     }
 
     private static ReadResult read(byte[] table, Optional<String> mapping) {

@@ -30,9 +30,12 @@ class CredentialsRouteTest {
 
     @Test
     void aDiscoverySendsCredentialsIntoThePrivateNetworkOnly() {
-        assertThat(usual.findDiscoveryObjection(at("10.2.0.1"), ORDERS, List.of())).isEmpty();
-        assertThat(usual.findDiscoveryObjection(at("127.0.0.1"), ORDERS, List.of())).isEmpty();
-        assertThat(usual.findDiscoveryObjection(at("fd00::1"), ORDERS, List.of())).isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.1"), ORDERS, List.of()))
+                .isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("127.0.0.1"), ORDERS, List.of()))
+                .isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("fd00::1"), ORDERS, List.of()))
+                .isEmpty();
         for (String foreign : List.of("203.0.113.9", "169.254.169.254", "172.32.0.1", "2001:db8::1")) {
             assertThat(usual.findDiscoveryObjection(at(foreign), ORDERS, List.of()))
                     .hasValueSatisfying(why -> assertThat(why).contains("convoy.secrets.addresses"));
@@ -45,7 +48,8 @@ class CredentialsRouteTest {
 
         assertThat(usual.findDiscoveryObjection(at("10.2.0.1"), ORDERS, known)).isEmpty();
         assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), ORDERS, known)).isPresent();
-        assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), ORDERS_JMX, known)).isPresent();
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), ORDERS_JMX, known))
+                .isPresent();
         assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), new SecretReference("env:OTHER_CQL"), known))
                 .isEmpty();
     }

@@ -88,7 +88,8 @@ final class CassandraClusters2023 {
         cluster.put("kind", "cassandra");
         putUnlessInherited(cluster, "version", VERSIONS.get(index % VERSIONS.size()), "4.1.10");
         putUnlessInherited(cluster, "environment", index % 9 == 8 ? "staging" : "production", "production");
-        putUnlessInherited(cluster, "tier", List.of("gold", "silver", "silver", "bronze").get(index % 4), "silver");
+        putUnlessInherited(
+                cluster, "tier", List.of("gold", "silver", "silver", "bronze").get(index % 4), "silver");
         cluster.put("owner", owner(team));
         cluster.put("dataSize", nodes * (250 + index % 7 * 130) + "GiB");
         List<Object> sourceDatacenters = new ArrayList<>();
@@ -97,7 +98,8 @@ final class CassandraClusters2023 {
             Region2023 region = Region2023.of(index + 2 * i);
             int nodeCount = nodes / datacenters + (i < nodes % datacenters ? 1 : 0);
             sourceDatacenters.add(region.sourceDatacenter(region.shortName, 3, nodeCount, nodeSize(region, index)));
-            targetDatacenters.add(region.targetDatacenter(region.shortName, 3, nodeCount, region.isAws() ? "im4gn.2xlarge" : "n2-highmem-8"));
+            targetDatacenters.add(region.targetDatacenter(
+                    region.shortName, 3, nodeCount, region.isAws() ? "im4gn.2xlarge" : "n2-highmem-8"));
         }
         cluster.put("datacenters", sourceDatacenters);
         cluster.put("access", access(name));

@@ -89,7 +89,8 @@ final class KafkaClusters2023 {
         cluster.put("name", clusterName(index) + suffix);
         cluster.put("kind", "kafka");
         cluster.put("version", isKraft(index) ? "3.9.2" : VERSIONS.get(index % VERSIONS.size()));
-        CassandraClusters2023.putUnlessInherited(cluster, "environment", index % 13 == 12 ? "staging" : "production", "production");
+        CassandraClusters2023.putUnlessInherited(
+                cluster, "environment", index % 13 == 12 ? "staging" : "production", "production");
         CassandraClusters2023.putUnlessInherited(
                 cluster, "tier", List.of("silver", "gold", "bronze").get(index % 3), "silver");
         cluster.put("owner", CassandraClusters2023.owner(TEAMS.get(index / STREAMS.size())));
@@ -97,8 +98,11 @@ final class KafkaClusters2023 {
             cluster.put("labels", Map.of("replication-factor", "2"));
         }
         cluster.put("dataSize", nodes * (120 + index % 9 * 90) + "GiB");
-        cluster.put("datacenters", List.of(region.sourceDatacenter(region.shortName, zones, nodes, nodeSize(region, index))));
-        cluster.put("access", Map.of("contactPoints", List.of(clusterName(index) + suffix + ".kafka.example.com:9092")));
+        cluster.put(
+                "datacenters",
+                List.of(region.sourceDatacenter(region.shortName, zones, nodes, nodeSize(region, index))));
+        cluster.put(
+                "access", Map.of("contactPoints", List.of(clusterName(index) + suffix + ".kafka.example.com:9092")));
         cluster.put("metadata", metadata(index, suffix));
         cluster.put("target", target(region, zones, nodes));
         return cluster;

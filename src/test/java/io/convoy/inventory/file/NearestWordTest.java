@@ -1,8 +1,8 @@
 package io.convoy.inventory.file;
 
-import io.convoy.base.NearestWord;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.base.NearestWord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

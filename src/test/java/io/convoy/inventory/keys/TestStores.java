@@ -56,7 +56,8 @@ public final class TestStores {
     public TestStores createExpired(String name, String address) {
         deleteStore(name);
         generateKeyPair(name, "issuer", "-ext", "bc:c");
-        generateKeyPair(name, name, "-signer", "issuer", "-startdate", "-9d", "-validity", "6", "-ext", "san=ip:" + address);
+        generateKeyPair(
+                name, name, "-signer", "issuer", "-startdate", "-9d", "-validity", "6", "-ext", "san=ip:" + address);
         return editStore(name, store -> store.deleteEntry("issuer"));
     }
 
@@ -142,7 +143,8 @@ public final class TestStores {
         try {
             KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keyManagers.init(openStore(key), PASSWORD.toCharArray());
-            TrustManagerFactory trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trustManagers =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trustManagers.init(openStore(trustedName));
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
@@ -161,12 +163,19 @@ public final class TestStores {
                 "tls.key",
                         toBase64Pem(
                                 "PRIVATE KEY",
-                                openStore(key).getKey(key, PASSWORD.toCharArray()).getEncoded()),
-                "tls.crt", toBase64Pem("CERTIFICATE", openStore(key).getCertificate(key).getEncoded()),
+                                openStore(key)
+                                        .getKey(key, PASSWORD.toCharArray())
+                                        .getEncoded()),
+                "tls.crt",
+                        toBase64Pem(
+                                "CERTIFICATE",
+                                openStore(key).getCertificate(key).getEncoded()),
                 "ca.crt",
                         toBase64Pem(
                                 "CERTIFICATE",
-                                openStore(trustedName).getCertificate(trustedName).getEncoded()));
+                                openStore(trustedName)
+                                        .getCertificate(trustedName)
+                                        .getEncoded()));
     }
 
     private static String toBase64Pem(String kind, byte[] content) {

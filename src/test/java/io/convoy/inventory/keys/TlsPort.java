@@ -37,7 +37,8 @@ public final class TlsPort implements AutoCloseable {
         return new TlsPort(server);
     }
 
-    private static SSLServerSocket createTlsSocket(TestStores stores, String key, String trustedName) throws IOException {
+    private static SSLServerSocket createTlsSocket(TestStores stores, String key, String trustedName)
+            throws IOException {
         return (SSLServerSocket)
                 stores.sslContext(key, trustedName).getServerSocketFactory().createServerSocket(0, 50, LOOPBACK);
     }

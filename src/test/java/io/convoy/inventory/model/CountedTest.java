@@ -1,8 +1,8 @@
 package io.convoy.inventory.model;
 
-import io.convoy.base.Plurals;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.base.Plurals;
 import org.junit.jupiter.api.Test;
 
 class CountedTest {

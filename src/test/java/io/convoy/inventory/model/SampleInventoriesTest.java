@@ -30,7 +30,8 @@ class SampleInventoriesTest {
                 .extracting(cluster -> cluster.name().value())
                 .containsExactly("orders", "payments", "clicks", "ads", "blog", "carts");
         assertThat(fleet.clusters().subList(3, 6))
-                .allMatch(cluster -> cluster.target().map(MigrationTarget::strategy).equals(java.util.Optional.of("pretend")));
+                .allMatch(cluster ->
+                        cluster.target().map(MigrationTarget::strategy).equals(java.util.Optional.of("pretend")));
         Cluster orders = fleet.clusters().get(0);
         assertThat(orders.name().value()).isEqualTo("orders");
         assertThat(orders.kind()).isEqualTo(ClusterKind.CASSANDRA);

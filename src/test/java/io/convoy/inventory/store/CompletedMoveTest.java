@@ -36,7 +36,8 @@ class CompletedMoveTest {
 
     @Test
     void aSharedKafkaClusterHasItsNewBrokersAndItsOwnZooKeeper() {
-        assertThat(move(KAFKA, "kafka-shared-cluster").toMigratedCluster(List.of())).isEqualTo(InventorySnippets.readCluster("""
+        assertThat(move(KAFKA, "kafka-shared-cluster").toMigratedCluster(List.of()))
+                .isEqualTo(InventorySnippets.readCluster("""
                 kind: kafka
                 version: 2.8.2
                 metadata: {mode: zookeeper, servers: ["zk-new:12181"], chroot: /events}
@@ -49,7 +50,8 @@ class CompletedMoveTest {
     void aSecondKafkaClusterHasItsOwnVersionAndAccessAndRunsOnKraft() {
         String target = "  version: 4.3.1\n  access: {contactPoints: [\"new-1:9092\"]}\n";
 
-        assertThat(move(KAFKA + target, "kafka-mirror-maker").toMigratedCluster(List.of())).isEqualTo(InventorySnippets.readCluster("""
+        assertThat(move(KAFKA + target, "kafka-mirror-maker").toMigratedCluster(List.of()))
+                .isEqualTo(InventorySnippets.readCluster("""
                 kind: kafka
                 version: 4.3.1
                 metadata: {mode: kraft}

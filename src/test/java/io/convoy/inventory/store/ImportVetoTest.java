@@ -33,7 +33,8 @@ class ImportVetoTest {
 
     @Test
     void itsNodesAndItsTargetStayAndItsOwnerMayChange() {
-        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(changing("datacenters.dc_old.racks.r1.nodes"), ImportVetoTest::use))
+        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(
+                        changing("datacenters.dc_old.racks.r1.nodes"), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class);
         assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(changing("target.strategy"), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class);

@@ -155,11 +155,15 @@ class InventoryImportsTest {
 
     private ImportResult remove(String file, Optional<Integer> confirmed) {
         return imports.importFleet(
-                ANN, ImportSources.of(bytes(file), ImportFormat.YAML), Optional.empty(), new RemovalPolicy(true, confirmed));
+                ANN,
+                ImportSources.of(bytes(file), ImportFormat.YAML),
+                Optional.empty(),
+                new RemovalPolicy(true, confirmed));
     }
 
     private ImportResult preview(String file) {
-        return imports.previewImport(ImportSources.of(bytes(file), ImportFormat.YAML), Optional.empty(), RemovalPolicy.NONE);
+        return imports.previewImport(
+                ImportSources.of(bytes(file), ImportFormat.YAML), Optional.empty(), RemovalPolicy.NONE);
     }
 
     @Test
@@ -224,7 +228,8 @@ class InventoryImportsTest {
     void clustersAreFoundByKindPlaceAndText() {
         run(fleet("query"));
 
-        assertThat(names(new ClusterQuery(Optional.of(ClusterKind.KAFKA), Optional.empty(), Optional.empty(), text("query-"))))
+        assertThat(names(new ClusterQuery(
+                        Optional.of(ClusterKind.KAFKA), Optional.empty(), Optional.empty(), text("query-"))))
                 .containsExactly("query-clicks");
         assertThat(names(new ClusterQuery(
                         Optional.empty(), Optional.of("gcp"), Optional.of("us-east1"), text("QUERY-"))))

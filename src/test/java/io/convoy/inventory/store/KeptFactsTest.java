@@ -40,7 +40,8 @@ class KeptFactsTest {
 
     @Test
     void aToolChangesWhatItKnowsAndNothingElse() {
-        Cluster kept = StoredValueMerger.merge(seen("dc_old", Map.of("app", "shop")), stored, SourceKind.TOOL, Set.of(), false);
+        Cluster kept = StoredValueMerger.merge(
+                seen("dc_old", Map.of("app", "shop")), stored, SourceKind.TOOL, Set.of(), false);
 
         assertThat(kept.version()).isEqualTo("5.0.10");
         assertThat(kept.datacenters()).isNotEqualTo(stored.datacenters());
@@ -53,7 +54,8 @@ class KeptFactsTest {
 
     @Test
     void aTableSaysWhoseAClusterIsButNotWhatShallBecomeOfIt() {
-        Cluster kept = StoredValueMerger.merge(seen("dc_old", Map.of()), stored, SourceKind.TABLE, Set.of("tier"), false);
+        Cluster kept =
+                StoredValueMerger.merge(seen("dc_old", Map.of()), stored, SourceKind.TABLE, Set.of("tier"), false);
 
         assertThat(kept.tier()).isEqualTo(Ownership.DEFAULT_TIER);
         assertThat(kept.environment()).as("the table has no column for it").isEqualTo(Environment.STAGING);
@@ -78,7 +80,8 @@ class KeptFactsTest {
         Cluster labelled = StoredValueMerger.merge(
                 seen("dc_old", Map.of("customer", "acme", "app", "shop")), stored, SourceKind.TOOL, Set.of(), false);
 
-        Cluster kept = StoredValueMerger.merge(seen("dc_old", Map.of()), labelled, SourceKind.TABLE, Set.of("label:app"), false);
+        Cluster kept = StoredValueMerger.merge(
+                seen("dc_old", Map.of()), labelled, SourceKind.TABLE, Set.of("label:app"), false);
 
         assertThat(kept.labels()).containsOnly(Map.entry("customer", "acme"));
     }
@@ -93,7 +96,8 @@ class KeptFactsTest {
 
     @Test
     void aTargetThatReplacesWhatIsNoLongerThereIsNotKeptInSilence() {
-        assertThatThrownBy(() -> StoredValueMerger.merge(seen("use1", Map.of()), stored, SourceKind.TOOL, Set.of(), false))
+        assertThatThrownBy(
+                        () -> StoredValueMerger.merge(seen("use1", Map.of()), stored, SourceKind.TOOL, Set.of(), false))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("dc_old");
     }

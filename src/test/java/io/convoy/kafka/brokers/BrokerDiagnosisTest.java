@@ -22,7 +22,8 @@ class BrokerDiagnosisTest {
 
     @Test
     void aBrokerWhoseReplicasAreInSyncIsFullyAvailable() {
-        ObservedNode seen = diagnosis(PaymentsClusterFixture.partition(0, 1, 2, 3)).diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
+        ObservedNode seen =
+                diagnosis(PaymentsClusterFixture.partition(0, 1, 2, 3)).diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT);
 
         assertThat(seen.lifecycle()).isEqualTo(NodeLifecycle.RUNNING);
         assertThat(seen.fullyAvailable()).isTrue();
@@ -48,14 +49,17 @@ class BrokerDiagnosisTest {
 
     @Test
     void anOldBrokerThatIsGoneIsMissedOnlyWhenItHasReplicas() {
-        BrokerDiagnosis missed = new BrokerDiagnosis(
-                PaymentsClusterFixture.viewOf(PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3))));
-        BrokerDiagnosis empty = new BrokerDiagnosis(
-                PaymentsClusterFixture.viewOf(PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2))));
+        BrokerDiagnosis missed = new BrokerDiagnosis(PaymentsClusterFixture.viewOf(
+                PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3))));
+        BrokerDiagnosis empty = new BrokerDiagnosis(PaymentsClusterFixture.viewOf(
+                PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2))));
 
-        assertThat(missed.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
-        assertThat(empty.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.DELETED);
-        assertThat(empty.diagnoseNode(FOURTH, "dc_new", NodeRole.TO_COME).lifecycle()).isEqualTo(NodeLifecycle.PLANNED);
+        assertThat(missed.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle())
+                .isEqualTo(NodeLifecycle.UNREACHABLE);
+        assertThat(empty.diagnoseNode(THIRD, "dc_old", NodeRole.PRESENT).lifecycle())
+                .isEqualTo(NodeLifecycle.DELETED);
+        assertThat(empty.diagnoseNode(FOURTH, "dc_new", NodeRole.TO_COME).lifecycle())
+                .isEqualTo(NodeLifecycle.PLANNED);
     }
 
     private static PartitionState with(Replicas replicas) {

@@ -39,13 +39,15 @@ class BrokerMembershipTest {
         LiveBrokers liveBrokers = new LiveBrokers(
                 "payments", List.of(new LiveBroker(new BrokerId(4), "10.0.0.4", 9092, Optional.empty())));
 
-        assertThat(LateReplicaMover.listRemainingBrokers(Set.of(1, 2), liveBrokers, Set.of(new BrokerId(1), new BrokerId(4), new BrokerId(5))))
+        assertThat(LateReplicaMover.listRemainingBrokers(
+                        Set.of(1, 2), liveBrokers, Set.of(new BrokerId(1), new BrokerId(4), new BrokerId(5))))
                 .containsExactly(4, 5);
     }
 
     @Test
     void aVoterKeepsItsVoteUntilItHasStoppedAndTheOperatorIsToldToStopIt() {
-        assertThat(RetiringVoterRemover.awaitStop(1, new ProvisionState.ActionRequired("Stop c1 and keep its data", false)))
+        assertThat(RetiringVoterRemover.awaitStop(
+                        1, new ProvisionState.ActionRequired("Stop c1 and keep its data", false)))
                 .get()
                 .isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
                                 needs.request().instructions())
@@ -66,7 +68,8 @@ class BrokerMembershipTest {
         List<NodeOrder> orders = step.nodes().stream()
                 .map(node -> NodeOrder.of(cluster, step, node))
                 .toList();
-        DrainedBrokerStopper brokers = new DrainedBrokerStopper(new ProvisionerSelector(() -> new OnlyRunning("old-2")));
+        DrainedBrokerStopper brokers =
+                new DrainedBrokerStopper(new ProvisionerSelector(() -> new OnlyRunning("old-2")));
 
         assertThat(brokers.stopBrokers(cluster, orders))
                 .get()
@@ -94,7 +97,9 @@ class BrokerMembershipTest {
 
         @Override
         public ProvisionState stop(NodeOrder order) {
-            return order.node().equals(node) ? new ProvisionState.ActionRequired("Stop " + node, false) : readState(order);
+            return order.node().equals(node)
+                    ? new ProvisionState.ActionRequired("Stop " + node, false)
+                    : readState(order);
         }
 
         @Override

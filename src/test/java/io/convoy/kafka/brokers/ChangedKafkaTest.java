@@ -41,14 +41,16 @@ import org.junit.jupiter.api.Test;
 /** What somebody else has changed about a Kafka cluster is told from what the plan does, there and back. */
 class ChangedKafkaTest {
 
-    private static final ChangePlan PLAN = SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.healthy());
+    private static final ChangePlan PLAN =
+            SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.healthy());
 
     private final Map<Integer, LiveBroker> brokers = new TreeMap<>();
     private final Map<String, Replicas> topics = new TreeMap<>();
     private List<Integer> voters = List.of(1, 2, 3);
 
     ChangedKafkaTest() {
-        PaymentsClusterFixture.brokers().forEach(broker -> brokers.put(broker.id().value(), broker));
+        PaymentsClusterFixture.brokers()
+                .forEach(broker -> brokers.put(broker.id().value(), broker));
         topics.put("payments", at(1, 2, 3));
     }
 
@@ -185,7 +187,8 @@ class ChangedKafkaTest {
     @Test
     void votesThatWentWithTheirBrokersAreNotMissed() {
         ChangePlan plan = SharedClusterPlanBuilder.build(
-                "demo-kafka", PaymentsClusterFixture.withBrokerSettings(Map.of("controller.quorum.auto.join.enable", "true")));
+                "demo-kafka",
+                PaymentsClusterFixture.withBrokerSettings(Map.of("controller.quorum.auto.join.enable", "true")));
         int retired = plan.steps().stream()
                 .map(PlannedStep::apply)
                 .map(Object::getClass)

@@ -26,7 +26,8 @@ class NewBrokerCheckTest {
 
     @Test
     void aChoiceCountsOnlyIfTheApprovedPlanHasIt() {
-        Cluster cluster = KafkaRig.withProvisioning((KafkaCluster) PaymentsClusterFixture.cluster(), Optional.empty(), CHOSEN);
+        Cluster cluster =
+                KafkaRig.withProvisioning((KafkaCluster) PaymentsClusterFixture.cluster(), Optional.empty(), CHOSEN);
 
         assertThat(compare(cluster, Map.of(), NEW)).isInstanceOf(Outcome.Blocked.class);
         assertThat(compare(cluster, CHOSEN, NEW))
@@ -36,19 +37,27 @@ class NewBrokerCheckTest {
 
     @Test
     void dedicatedControllersAreReportedAsNotChecked() {
-        assertThat(compare(PaymentsClusterFixture.withDedicatedControllers().nodes().cluster(), Map.of(), OLD))
+        assertThat(compare(
+                        PaymentsClusterFixture.withDedicatedControllers()
+                                .nodes()
+                                .cluster(),
+                        Map.of(),
+                        OLD))
                 .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                         .anyMatch(line -> line.startsWith("Not checked on new-c: all settings")));
     }
 
     @Test
     void nothingPassesWithoutAnOldBrokerToCompareWith() {
-        assertThat(check(Map.of()).compareSettings(PaymentsClusterFixture.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
+        assertThat(check(Map.of())
+                        .compareSettings(
+                                PaymentsClusterFixture.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
                 .isInstanceOf(Outcome.Blocked.class);
     }
 
     private static Outcome compare(Cluster cluster, Map<String, String> planned, BrokerConfiguration fresh) {
-        return check(planned).compareSettings(cluster, "id", Map.of(new BrokerId(1), OLD), Map.of(new BrokerId(4), fresh));
+        return check(planned)
+                .compareSettings(cluster, "id", Map.of(new BrokerId(1), OLD), Map.of(new BrokerId(4), fresh));
     }
 
     private static NewBrokerCheck check(Map<String, String> planned) {

@@ -129,7 +129,8 @@ class NewBrokerSettingsIT {
                 .contains("inter.broker.protocol.version=2.7", "log.retention.hours=8760")
                 .doesNotContain(OLD.host(), "host.name", "node.id", "broker.rack");
         assertThat(steps.findStep("retire-dc_old", RetireNodes.class).ports()).contains(Map.of("PLAINTEXT", 6667));
-        assertThat(rig.readMigration().sourceConfiguration().runtime().release()).contains("2.8");
+        assertThat(rig.readMigration().sourceConfiguration().runtime().release())
+                .contains("2.8");
     }
 
     @Test
@@ -137,8 +138,8 @@ class NewBrokerSettingsIT {
     void aBrokerWithoutTheRetentionStopsTheRunAndNoRecordIsLost() {
         start(orderWithout("log.retention.hours"));
 
-        Outcome outcome =
-                rig.pollUntil(new JoinBrokersHandler(rig.connections()), join(), seen -> !(seen instanceof Outcome.Waiting));
+        Outcome outcome = rig.pollUntil(
+                new JoinBrokersHandler(rig.connections()), join(), seen -> !(seen instanceof Outcome.Waiting));
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                 .contains("dc-new-1: log.retention.ms is 604800000 (log.retention.hours=168), expected 31536000000"
@@ -168,8 +169,8 @@ class NewBrokerSettingsIT {
     @Test
     @Order(4)
     void aRollbackDeletesTheNewBrokerAndKeepsEveryRecord() {
-        BrokerMembership membership =
-                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
+        BrokerMembership membership = new BrokerMembership(
+                rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
 
         rig.startRollback();
         rig.completeStep(rig.newReassignmentHandler(), steps.findUndoStep("move-partitions", MovePartitions.class));
@@ -188,7 +189,8 @@ class NewBrokerSettingsIT {
             ChangePlan plan = DrainOutPlanBuilder.build(
                     "lab",
                     TwoClusterMigration.observe(
-                            MigrationNodes.of(newer.cluster()), newer.connections().getTopicAdminForSide(newer.cluster(), "dc_old")));
+                            MigrationNodes.of(newer.cluster()),
+                            newer.connections().getTopicAdminForSide(newer.cluster(), "dc_old")));
             LabSteps founding = new LabSteps(plan, newer.cluster());
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
 

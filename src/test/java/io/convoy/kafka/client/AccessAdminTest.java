@@ -20,7 +20,8 @@ class AccessAdminTest {
                 }))
                 .isEmpty();
         assertThat(untold).containsExactly("quotas");
-        assertThat(AccessAdmin.readIfSupported("users", untold, () -> Map.of("shop", 1))).hasSize(1);
+        assertThat(AccessAdmin.readIfSupported("users", untold, () -> Map.of("shop", 1)))
+                .hasSize(1);
         assertThat(untold).hasSize(1);
     }
 

@@ -15,7 +15,9 @@ class KafkaConnectionTest {
         KafkaCluster moved = new KafkaCluster(
                 moving.profile(), moving.datacenters(), moving.access(), Optional.empty(), moving.metadata());
 
-        assertThat(KafkaConnection.forCluster(moved).bootstrap()).contains("127.21.1.1").doesNotContain("127.21.2.1");
+        assertThat(KafkaConnection.forCluster(moved).bootstrap())
+                .contains("127.21.1.1")
+                .doesNotContain("127.21.2.1");
         assertThat(KafkaConnection.forCluster(moving).bootstrap()).contains("127.21.1.1", "127.21.2.1");
     }
 }

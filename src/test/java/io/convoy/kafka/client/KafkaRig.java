@@ -17,13 +17,13 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.inventory.model.MigrationTarget;
-import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.TargetBuilder;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
@@ -32,9 +32,9 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.partitions.AssignmentDecisions;
 import io.convoy.kafka.partitions.CanaryRegistry;
-import io.convoy.kafka.partitions.ShortTimeoutHandlerFactory;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.partitions.ProducerLatency;
+import io.convoy.kafka.partitions.ShortTimeoutHandlerFactory;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
@@ -103,7 +103,9 @@ public final class KafkaRig implements AutoCloseable {
                 cluster.access(),
                 cluster.target().map(target -> new TargetBuilder(target)
                         .datacenters(target.datacenters().stream()
-                                .map(targetDatacenter -> new TargetDatacenter(addControllers(targetDatacenter.datacenter(), newControllers), targetDatacenter.replaces()))
+                                .map(targetDatacenter -> new TargetDatacenter(
+                                        addControllers(targetDatacenter.datacenter(), newControllers),
+                                        targetDatacenter.replaces()))
                                 .toList())
                         .build()),
                 cluster.metadata()));
@@ -262,7 +264,8 @@ public final class KafkaRig implements AutoCloseable {
 
     /** Returns a new handler that treats a broker as permanently lost after the given downtime. */
     public MovePartitionsHandler newReassignmentHandler(Duration missingBrokerTimeout) {
-        return ShortTimeoutHandlerFactory.create(connections, decisions, new ThrottleManager(ledger), canaries, missingBrokerTimeout);
+        return ShortTimeoutHandlerFactory.create(
+                connections, decisions, new ThrottleManager(ledger), canaries, missingBrokerTimeout);
     }
 
     /** Checks the throttle's lease once, as the monitor does, for a run in this state; empty stands for an unknown run. */
@@ -272,14 +275,15 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     public KafkaView readView() {
-        return retryUntilPresent(() -> Optional.of(connections.getCluster(cluster).readState()));
+        return retryUntilPresent(
+                () -> Optional.of(connections.getCluster(cluster).readState()));
     }
 
     public SharedClusterMigration readMigration() {
         LiveCluster liveCluster = connections.getCluster(cluster);
-        return retryUntilPresent(
-                () -> Optional.of(SharedClusterMigration.fromSnapshot(MigrationNodes.of(cluster), liveCluster.readState(), liveCluster.readQuorum())
-                        .withDetails(liveCluster, Instant.now())));
+        return retryUntilPresent(() -> Optional.of(SharedClusterMigration.fromSnapshot(
+                        MigrationNodes.of(cluster), liveCluster.readState(), liveCluster.readQuorum())
+                .withDetails(liveCluster, Instant.now())));
     }
 
     public Quorum readQuorum() {

@@ -32,7 +32,9 @@ class MirrorLookTest {
             }
         });
 
-        assertThat(new MirrorStateReader(() -> reader, "old").readOffsets().findCopiedOffset(new PartitionId("orders", 0)))
+        assertThat(new MirrorStateReader(() -> reader, "old")
+                        .readOffsets()
+                        .findCopiedOffset(new PartitionId("orders", 0)))
                 .contains((long) NOTES);
     }
 

@@ -15,7 +15,9 @@ class QuorumTest {
     @Test
     void aVoterThatIsDownGoesFirstAndTheActiveOneLast() {
         Quorum all = quorum(Set.of(3), 1, 2, 3, 4);
-        assertThat(all.findNextVoterToRemove(id -> id < 4)).map(QuorumReplica::id).contains(3);
+        assertThat(all.findNextVoterToRemove(id -> id < 4))
+                .map(QuorumReplica::id)
+                .contains(3);
         assertThat(all.canRemoveVoter(3)).isTrue();
 
         assertThat(quorum(Set.of(), 1, 2, 4).findNextVoterToRemove(id -> id < 4))

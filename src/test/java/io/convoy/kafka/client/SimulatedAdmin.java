@@ -54,8 +54,8 @@ public final class SimulatedAdmin {
     }
 
     public LiveCluster liveCluster() {
-        Admin admin = (Admin)
-                Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::handleAdminCall);
+        Admin admin = (Admin) Proxy.newProxyInstance(
+                Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::handleAdminCall);
         KafkaConnection connection = new KafkaConnection("access", "host:9092", Optional.empty(), KafkaSecurity.NONE);
         return new LiveCluster(admin, Duration.ofMinutes(1), new KafkaErrorTranslator(connection, () -> {}));
     }
@@ -71,11 +71,14 @@ public final class SimulatedAdmin {
 
     /** Returns the values of all settings of all topics and brokers. */
     public List<String> allSettingValues() {
-        return settings.values().stream().flatMap(resourceSettings -> resourceSettings.values().stream()).toList();
+        return settings.values().stream()
+                .flatMap(resourceSettings -> resourceSettings.values().stream())
+                .toList();
     }
 
     @SuppressWarnings("unchecked")
-    private Object handleAdminCall(Object admin, Method method, Object[] arguments) throws ReflectiveOperationException {
+    private Object handleAdminCall(Object admin, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
         List<?> resultArguments =
                 switch (method.getName()) {
                     case "describeCluster" ->
@@ -83,8 +86,10 @@ public final class SimulatedAdmin {
                                 .map(KafkaFuture::completedFuture)
                                 .toList();
                     case "listPartitionReassignments" -> List.of(KafkaFuture.completedFuture(listReassignments()));
-                    case "describeTopics" -> Arrays.asList(null, completedFutures((Collection<String>) arguments[0], this::describeTopic));
-                    case "describeConfigs" -> List.of(completedFutures((Collection<ConfigResource>) arguments[0], this::describeConfig));
+                    case "describeTopics" ->
+                        Arrays.asList(null, completedFutures((Collection<String>) arguments[0], this::describeTopic));
+                    case "describeConfigs" ->
+                        List.of(completedFutures((Collection<ConfigResource>) arguments[0], this::describeConfig));
                     case "incrementalAlterConfigs" ->
                         List.of(alterConfigs((Map<ConfigResource, Collection<AlterConfigOp>>) arguments[0]));
                     case "describeLogDirs", "alterPartitionReassignments" -> List.of(Map.of());

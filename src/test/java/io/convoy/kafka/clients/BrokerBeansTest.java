@@ -53,8 +53,8 @@ class BrokerBeansTest {
 
     @Test
     void storesOfTheListenersServeWhereJmxNamesNone() {
-        KafkaSecurity security =
-                new KafkaSecurity(Protocol.SSL, Optional.empty(), Optional.of(STORES.storeReference("trust")), Optional.empty());
+        KafkaSecurity security = new KafkaSecurity(
+                Protocol.SSL, Optional.empty(), Optional.of(STORES.storeReference("trust")), Optional.empty());
         Jmx bare = new Jmx(
                 9999,
                 Optional.empty(),

@@ -10,7 +10,8 @@ public final class BrokerLatencyReadings {
 
     private BrokerLatencyReadings() {}
 
-    public static Optional<ClientLatency> readLatency(Cluster cluster, KafkaConnections connections, BrokerMetricsReader metricsReader) {
+    public static Optional<ClientLatency> readLatency(
+            Cluster cluster, KafkaConnections connections, BrokerMetricsReader metricsReader) {
         KafkaLatencyProbe probe = new KafkaLatencyProbe(connections, metricsReader);
         return probe.supportsCluster(cluster) ? probe.readLatency(cluster) : Optional.empty();
     }

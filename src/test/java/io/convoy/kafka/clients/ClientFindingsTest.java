@@ -20,7 +20,8 @@ class ClientFindingsTest {
         ClientInventory one = inventory(List.of(member("orders", "10.0.0.1")), Set.of());
         ClientInventory two = inventory(List.of(member("orders", "10.0.0.7"), member("orders", "10.0.0.8")), Set.of());
 
-        assertThat(new ClientFindings(one, true).listFindings()).isEqualTo(new ClientFindings(two, true).listFindings());
+        assertThat(new ClientFindings(one, true).listFindings())
+                .isEqualTo(new ClientFindings(two, true).listFindings());
         assertThat(new ClientFindings(one, true).listFindings())
                 .extracting(Finding::subject)
                 .contains("client orders");
@@ -44,7 +45,8 @@ class ClientFindingsTest {
     void topicsOfProducersWithoutIdempotenceAreNamed() {
         NonIdempotentWrites writes = new NonIdempotentWrites(List.of("clicks"), Optional.empty());
 
-        assertThat(listWarnings(new ClientFindings(inventory(List.of(), Set.of()), true).listFindingsWithWrites(writes)))
+        assertThat(listWarnings(
+                        new ClientFindings(inventory(List.of(), Set.of()), true).listFindingsWithWrites(writes)))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.message()).contains("clicks"));
     }

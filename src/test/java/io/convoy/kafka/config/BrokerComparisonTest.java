@@ -127,7 +127,8 @@ class BrokerComparisonTest {
                 .isTrue();
     }
 
-    private static SettingsComparison compare(BrokerConfiguration source, Map<String, String> planned, BrokerConfiguration fresh) {
+    private static SettingsComparison compare(
+            BrokerConfiguration source, Map<String, String> planned, BrokerConfiguration fresh) {
         BrokerComparison comparison = new BrokerComparison(source, planned);
         comparison.compareBroker(BROKER, fresh);
         return comparison.result();
@@ -144,7 +145,11 @@ class BrokerComparisonTest {
         if (file.containsKey("process.roles")) {
             effective.remove("log.message.timestamp.difference.max.ms");
         }
-        return new BrokerConfiguration(file, hidden, List.of(), new BrokerConfiguration.RuntimeSettings(effective, Map.of(), Optional.empty()));
+        return new BrokerConfiguration(
+                file,
+                hidden,
+                List.of(),
+                new BrokerConfiguration.RuntimeSettings(effective, Map.of(), Optional.empty()));
     }
 
     private static Map<String, String> parse(String lines) {

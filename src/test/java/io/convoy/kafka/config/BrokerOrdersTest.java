@@ -130,7 +130,10 @@ class BrokerOrdersTest {
     void aChoiceThatAClusterWideDefaultOverridesIsABlocker() {
         Map<String, String> dynamic = Map.of("log.retention.ms", "5");
         BrokerConfiguration source = new BrokerConfiguration(
-                Map.of(), Set.of(), List.of(), new BrokerConfiguration.RuntimeSettings(dynamic, dynamic, Optional.empty()));
+                Map.of(),
+                Set.of(),
+                List.of(),
+                new BrokerConfiguration.RuntimeSettings(dynamic, dynamic, Optional.empty()));
 
         assertThat(blockers(shared(source, cluster("", Map.of("log.retention.hours", "1")))))
                 .singleElement()
@@ -273,7 +276,9 @@ class BrokerOrdersTest {
 
     private static KafkaCluster cluster(String version, Map<String, String> settings) {
         return KafkaRig.withProvisioning(
-                (KafkaCluster) PaymentsClusterFixture.cluster(), Optional.of(version).filter(text -> !text.isEmpty()), settings);
+                (KafkaCluster) PaymentsClusterFixture.cluster(),
+                Optional.of(version).filter(text -> !text.isEmpty()),
+                settings);
     }
 
     private static KafkaCluster ofVersion(String version, KafkaCluster like) {
@@ -321,8 +326,8 @@ class BrokerOrdersTest {
 
     private static Map<String, String> files(ChangePlan plan, String word, int node) {
         ProvisionNodes step = step(plan, word);
-        return NodeFiles.render(
-                NodeOrder.of(PaymentsClusterFixture.cluster(), step, step.nodes().get(node)));
+        return NodeFiles.render(NodeOrder.of(
+                PaymentsClusterFixture.cluster(), step, step.nodes().get(node)));
     }
 
     private static Properties serverProperties(ChangePlan plan, String word, int node) throws IOException {

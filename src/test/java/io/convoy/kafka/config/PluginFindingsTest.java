@@ -42,6 +42,8 @@ class PluginFindingsTest {
 
         assertThat(configuration.settings()).containsEntry("num.io.threads", "8");
         assertThat(configuration.differingSettings()).containsExactly("num.io.threads 16 (2) and 8 (1, 3)");
-        assertThat(PluginFindings.of(configuration)).extracting(Finding::subject).containsExactly("settings");
+        assertThat(PluginFindings.of(configuration))
+                .extracting(Finding::subject)
+                .containsExactly("settings");
     }
 }

@@ -119,8 +119,9 @@ class LeaveClientsHandlerTest {
     void anAnswerEndsTheStepAndNamesTheRemainingClients() {
         cluster.members.add(ORDERS);
 
-        assertThat(cluster.pollWithConfirmation()).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
-                .anyMatch(line -> line.contains("consumer orders of group billing at 10.0.0.1")));
+        assertThat(cluster.pollWithConfirmation())
+                .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+                        .anyMatch(line -> line.contains("consumer orders of group billing at 10.0.0.1")));
     }
 
     @Test
@@ -146,12 +147,14 @@ class LeaveClientsHandlerTest {
         cluster.poll();
         cluster.advanceTime(Duration.ofSeconds(26));
         cluster.poll();
-        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration()).isEqualTo(Duration.ofSeconds(14));
+        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration())
+                .isEqualTo(Duration.ofSeconds(14));
 
         cluster.advanceTime(Duration.ofMinutes(2));
         cluster.poll();
 
-        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration()).isZero();
+        assertThat(ClientWatch.find(cluster.notes()).orElseThrow().quietDuration())
+                .isZero();
     }
 
     @Test

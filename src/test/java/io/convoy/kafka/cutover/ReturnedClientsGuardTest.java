@@ -43,7 +43,8 @@ class ReturnedClientsGuardTest {
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
         cluster.advanceTime(Duration.ofHours(2));
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:reports");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:reports");
     }
 
     @Test
@@ -52,9 +53,11 @@ class ReturnedClientsGuardTest {
         assertThat(cluster.pollBeyondQuietTime()).isInstanceOf(Outcome.Done.class);
         cluster.producers.put("7", 11L);
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:producer-id=7");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:producer-id=7");
         cluster.advanceTime(Duration.ofMinutes(1));
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:producer-id=7");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:producer-id=7");
     }
 
     @Test
@@ -65,14 +68,16 @@ class ReturnedClientsGuardTest {
         cluster.producers.put("7", 11L);
         cluster.counters.put("nightly-export", false);
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:nightly-export");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:nightly-export");
     }
 
     @Test
     void aBrokerThatCannotBeReadIsAnObjectionUnlessTheAnswerCoveredThat() {
         cluster.pollBeyondQuietTime();
         cluster.jmxFailures.add("JMX of old-1 cannot be read");
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:(unobserved)");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:(unobserved)");
 
         cluster.pollWithConfirmation();
 
@@ -98,6 +103,7 @@ class ReturnedClientsGuardTest {
         cluster.producers.put("7", 10L);
         cluster.counters.put("reports", true);
 
-        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow())).containsExactly("client:reports");
+        assertThat(listObjectionNames(cluster.checkBeforeRetirement().orElseThrow()))
+                .containsExactly("client:reports");
     }
 }

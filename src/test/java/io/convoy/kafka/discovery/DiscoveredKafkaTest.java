@@ -50,9 +50,11 @@ class DiscoveredKafkaTest {
     void whoRunsItsBrokersBecomesALabel() {
         BrokerFacts facts = new BrokerFacts("4.3", false, "", 0, Map.of("REPLICATION-9091", "SSL", "TLS-9093", "SSL"));
 
-        assertThat(KafkaToInventoryMapper.toCluster(view(), Optional.empty(), facts, WAY).labels())
+        assertThat(KafkaToInventoryMapper.toCluster(view(), Optional.empty(), facts, WAY)
+                        .labels())
                 .containsEntry("brokers-run-by", "strimzi");
-        assertThat(KafkaToInventoryMapper.toCluster(view(), Optional.empty(), FACTS, WAY).labels())
+        assertThat(KafkaToInventoryMapper.toCluster(view(), Optional.empty(), FACTS, WAY)
+                        .labels())
                 .doesNotContainKey("brokers-run-by");
     }
 
@@ -60,12 +62,18 @@ class DiscoveredKafkaTest {
     void aPinnedProtocolIsTheVersionOnlyAsAMarkedGuess() {
         Map<String, String> pinned = Map.of("inter.broker.protocol.version", "2.3-IV1");
         BrokerConfiguration revealing = new BrokerConfiguration(
-                pinned, Set.of(), List.of(), new BrokerConfiguration.RuntimeSettings(pinned, Map.of(), Optional.of("2.8")));
+                pinned,
+                Set.of(),
+                List.of(),
+                new BrokerConfiguration.RuntimeSettings(pinned, Map.of(), Optional.of("2.8")));
 
-        KafkaCluster known =
-                KafkaToInventoryMapper.toCluster(view(), Optional.empty(), BrokerFacts.of(revealing, Optional.empty(), 0), WAY);
+        KafkaCluster known = KafkaToInventoryMapper.toCluster(
+                view(), Optional.empty(), BrokerFacts.of(revealing, Optional.empty(), 0), WAY);
         KafkaCluster guessed = KafkaToInventoryMapper.toCluster(
-                view(), Optional.empty(), BrokerFacts.of(new BrokerConfiguration(pinned, Set.of()), Optional.empty(), 0), WAY);
+                view(),
+                Optional.empty(),
+                BrokerFacts.of(new BrokerConfiguration(pinned, Set.of()), Optional.empty(), 0),
+                WAY);
 
         assertThat(known.version()).isEqualTo("2.8");
         assertThat(known.labels()).doesNotContainKey("version-guessed-from");

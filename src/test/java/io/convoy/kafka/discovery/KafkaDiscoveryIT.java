@@ -46,7 +46,9 @@ class KafkaDiscoveryIT {
     @Test
     void aRunningClusterReadsBackAsAnInventoryFile() {
         Access open = new Access(
-                List.of(Endpoint.parse(KafkaClusterPair.SOURCE.bootstrapServers())), Optional.empty(), Optional.empty());
+                List.of(Endpoint.parse(KafkaClusterPair.SOURCE.bootstrapServers())),
+                Optional.empty(),
+                Optional.empty());
 
         for (Access way : List.of(open, KafkaClusterPair.LISTENERS.scramAccess(SecuredListeners.LOGIN))) {
             Cluster found = new KafkaDiscovery(rig.connections()).discoverCluster(way);

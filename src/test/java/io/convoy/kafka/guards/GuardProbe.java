@@ -50,8 +50,8 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
             throw new AssertionError(guard + " does not apply to " + stepName);
         }
         Instant now = Instant.now();
-        StepContext context =
-                new StepContext(StepDriver.RUN, plannedStep.id(), direction, cluster, 1, now, now, Optional.empty(), notes);
+        StepContext context = new StepContext(
+                StepDriver.RUN, plannedStep.id(), direction, cluster, 1, now, now, Optional.empty(), notes);
         return new DeletionGuards(List.of(guard)).check(step, position, context);
     }
 

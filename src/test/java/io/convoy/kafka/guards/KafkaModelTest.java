@@ -55,7 +55,8 @@ class KafkaModelTest {
         assertThat(listGuardedSteps(mirror)).containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old");
         assertThat(listGuardedSteps(stoppingMirrorFirst(mirror)))
                 .containsExactly("BACK provision-dc_new", "FORWARD stop-mirror", "FORWARD retire-dc_old");
-        assertThat(listGuardedSteps(SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.withDedicatedControllers())))
+        assertThat(listGuardedSteps(
+                        SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.withDedicatedControllers())))
                 .containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old", "FORWARD leave-dc_old");
     }
 
@@ -84,7 +85,8 @@ class KafkaModelTest {
 
     static List<Named<Function<Random, ModelWorld>>> worlds() {
         ChangePlan mirror = MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move());
-        PromotionAssessment promotion = new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
+        PromotionAssessment promotion =
+                new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
         return List.of(
                 twoClusters("drain-out", DrainOutPlanBuilder.build("fleet", TwoClustersTest.move())),
                 twoClusters("MirrorMaker", mirror),

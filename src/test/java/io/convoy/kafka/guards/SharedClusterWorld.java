@@ -90,8 +90,9 @@ final class SharedClusterWorld extends KafkaWorld {
      * @return whether the brokers held no visible topic before the call
      */
     private boolean moveTopicsOff(List<Integer> leavingBrokers) {
-        List<Integer> remainingBrokers =
-                kafka.liveBrokers.stream().filter(id -> !leavingBrokers.contains(id)).toList();
+        List<Integer> remainingBrokers = kafka.liveBrokers.stream()
+                .filter(id -> !leavingBrokers.contains(id))
+                .toList();
         boolean isEmpty = true;
         for (Topic topic : kafka.listVisibleTopics()) {
             if (Collections.disjoint(topic.replicas, leavingBrokers)) {
@@ -114,7 +115,8 @@ final class SharedClusterWorld extends KafkaWorld {
             kafka.stopBrokers(leavingBrokers);
             return UNDER_WAY;
         }
-        leavingBrokers.forEach(broker -> kafka.deleteBroker(broker).forEach(topic -> recordLoss(topic, "brokers:" + datacenter)));
+        leavingBrokers.forEach(
+                broker -> kafka.deleteBroker(broker).forEach(topic -> recordLoss(topic, "brokers:" + datacenter)));
         return DONE;
     }
 

@@ -75,7 +75,8 @@ final class SimulatedKafka implements ClusterContents {
             return "no broker takes a topic";
         }
         hasHidingAcl |= isHidden;
-        Topic topic = createTopic((isHidden ? "hr.t" : "t") + random.nextInt(1_000_000), List.of(pickRandom(liveBrokers, random)));
+        Topic topic = createTopic(
+                (isHidden ? "hr.t" : "t") + random.nextInt(1_000_000), List.of(pickRandom(liveBrokers, random)));
         writeRecord(topic);
         return "created " + topic.name + " on " + topic.replicas;
     }
@@ -173,7 +174,8 @@ final class SimulatedKafka implements ClusterContents {
         if (!listVisibleTopics().stream().allMatch(this::hasLeader)) {
             throw new UnreachableKafkaException("A partition has no leader");
         }
-        return listVisibleTopics().stream().collect(Collectors.toMap(Topic::partition, topic -> new LogSpan(0, topic.endOffset)));
+        return listVisibleTopics().stream()
+                .collect(Collectors.toMap(Topic::partition, topic -> new LogSpan(0, topic.endOffset)));
     }
 
     @Override

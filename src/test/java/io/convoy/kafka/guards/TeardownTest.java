@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 class TeardownTest {
 
     private static final Cluster CLUSTER = PaymentsClusterFixture.cluster();
-    private static final RetireNodes STEP =
-            new RetireNodes("dc_old", "kafka", "4.3.1", MigrationNodes.of(CLUSTER).sourceNodes());
+    private static final RetireNodes STEP = new RetireNodes(
+            "dc_old", "kafka", "4.3.1", MigrationNodes.of(CLUSTER).sourceNodes());
     private static final Supplier<Optional<Outcome>> HOLDS = Optional::empty;
     private static final Supplier<Optional<Outcome>> UNREADABLE = TeardownTest::failToRead;
 

@@ -94,7 +94,9 @@ final class TwoClusterWorld extends KafkaWorld {
         } else if (TwoClusterRun.stopsMirror(step)) {
             isMirroring = false;
         } else {
-            return step instanceof RetireNodes retireStep ? retireBrokers(retireStep.datacenter()) : advanceWithoutEffect(step);
+            return step instanceof RetireNodes retireStep
+                    ? retireBrokers(retireStep.datacenter())
+                    : advanceWithoutEffect(step);
         }
         return DONE;
     }
@@ -113,7 +115,8 @@ final class TwoClusterWorld extends KafkaWorld {
     }
 
     private void recordTopicDeletion(Topic topic, String datacenter) {
-        boolean isOnlyCopy = datacenter.equals(run.source()) ? topic.copiedOffset < topic.endOffset : topic.hasOwnRecords;
+        boolean isOnlyCopy =
+                datacenter.equals(run.source()) ? topic.copiedOffset < topic.endOffset : topic.hasOwnRecords;
         if (run.isMirrored() ? isOnlyCopy : topic.committedOffset < topic.endOffset) {
             recordLoss(topic, "cluster:" + datacenter);
         }
@@ -133,7 +136,9 @@ final class TwoClusterWorld extends KafkaWorld {
     }
 
     private static void consumeAll(SimulatedKafka kafka) {
-        kafka.listVisibleTopics().stream().filter(kafka::hasLeader).forEach(topic -> topic.committedOffset = topic.endOffset);
+        kafka.listVisibleTopics().stream()
+                .filter(kafka::hasLeader)
+                .forEach(topic -> topic.committedOffset = topic.endOffset);
     }
 
     @Override

@@ -58,7 +58,8 @@ class ManagedServiceTest {
                 own.partitions().get(0).size(),
                 1);
 
-        assertThat(ManagedService.detect(seen(own, "TLS-9093", "REPLICATION-9091"))).hasValue(ManagedService.STRIMZI);
+        assertThat(ManagedService.detect(seen(own, "TLS-9093", "REPLICATION-9091")))
+                .hasValue(ManagedService.STRIMZI);
         assertThat(ManagedService.detect(
                         seen(new KafkaView("id", own.brokers(), List.of(copied), own.disks()), "INTERNAL")))
                 .isEmpty();

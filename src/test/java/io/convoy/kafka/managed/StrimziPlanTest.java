@@ -90,7 +90,9 @@ class StrimziPlanTest {
                         usual.nodes().destination()),
                 usual.sourceState());
 
-        assertThat(List.of(DrainOutPlanBuilder.build("fleet", migration), MirrorMakerPlanBuilder.build("fleet", migration)))
+        assertThat(List.of(
+                        DrainOutPlanBuilder.build("fleet", migration),
+                        MirrorMakerPlanBuilder.build("fleet", migration)))
                 .allSatisfy(plan -> {
                     assertThat(plan.isBlocked()).isFalse();
                     assertThat(plan.findings())
@@ -99,7 +101,8 @@ class StrimziPlanTest {
                             .satisfies(finding -> assertThat(finding.remedy())
                                     .contains("delete the resources: first every KafkaTopic"));
                 });
-        assertThat(subjects(DrainOutPlanBuilder.build("fleet", usual), Severity.WARNING)).doesNotContain("Strimzi");
+        assertThat(subjects(DrainOutPlanBuilder.build("fleet", usual), Severity.WARNING))
+                .doesNotContain("Strimzi");
     }
 
     /** Brokers write to them all the time, and nobody can move them to another topic. */

@@ -107,7 +107,9 @@ class OffsetComparisonTest {
         OffsetSnapshot snapshot = snapshot(topics, Map.of());
 
         OffsetComparison comparison = new OffsetComparison(
-                "the cluster", Optional.of(StepMemoryRoundTrip.writeAndReadBack(snapshot, OffsetSnapshot.class)), snapshot);
+                "the cluster",
+                Optional.of(StepMemoryRoundTrip.writeAndReadBack(snapshot, OffsetSnapshot.class)),
+                snapshot);
 
         assertThat(comparison.measureTopics(List.of()).rows()).hasSize(3_334);
         assertThat(comparison.summarize().get(0)).contains("200040 of 200040 replicas");

@@ -95,12 +95,17 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
     }
 
     public ReassignmentRequest request(AssignmentDecision decision) {
-        return new ReassignmentRequest(partitions, sides, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
+        return new ReassignmentRequest(
+                partitions, sides, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
     }
 
     public ReassignmentRequest request(Traffic traffic) {
         return new ReassignmentRequest(
-                partitions, sides, AssignmentDecision.NONE, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE), traffic);
+                partitions,
+                sides,
+                AssignmentDecision.NONE,
+                ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE),
+                traffic);
     }
 
     /** Log-normal write rates; every tenth topic is read by ten groups, the others by one. */
@@ -142,6 +147,9 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
 
     private static PartitionState inSync(PartitionId id, List<BrokerId> replicas, ByteSize size) {
         return new PartitionState(
-                id, Replicas.withoutReassignment(replicas, Optional.of(replicas.get(0)), new HashSet<>(replicas)), size, 2);
+                id,
+                Replicas.withoutReassignment(replicas, Optional.of(replicas.get(0)), new HashSet<>(replicas)),
+                size,
+                2);
     }
 }

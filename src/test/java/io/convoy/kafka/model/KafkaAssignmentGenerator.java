@@ -31,7 +31,8 @@ public final class KafkaAssignmentGenerator {
     /** Prepares a call of Kafka's function for the cluster. Pass its result to {@link #toAssignment}. */
     public Callable<Map<?, ?>> prepareCall(BenchmarkCluster cluster) throws ReflectiveOperationException {
         Map<TopicPartition, List<Integer>> currentAssignment = new HashMap<>();
-        cluster.partitions().forEach(state -> currentAssignment.put(toTopicPartition(state.id()), toBrokerIds(state.replicas())));
+        cluster.partitions()
+                .forEach(state -> currentAssignment.put(toTopicPartition(state.id()), toBrokerIds(state.replicas())));
         List<Object> brokers = new ArrayList<>();
         for (Broker broker : cluster.sides().destinations()) {
             brokers.add(usableBroker.newInstance(broker.id().value(), broker.rack(), false));

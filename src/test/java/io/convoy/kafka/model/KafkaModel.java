@@ -33,7 +33,10 @@ public final class KafkaModel {
      *
      * @param stateListener receives every new state of every partition
      */
-    public KafkaModel(Collection<PartitionState> initialStates, SourceAndDestination sides, Consumer<PartitionState> stateListener) {
+    public KafkaModel(
+            Collection<PartitionState> initialStates,
+            SourceAndDestination sides,
+            Consumer<PartitionState> stateListener) {
         initialStates.forEach(state -> partitions.put(state.id(), state));
         sides.sources().forEach(broker -> sources.add(broker.id()));
         this.stateListener = stateListener;
@@ -76,7 +79,8 @@ public final class KafkaModel {
                     add -> startReassignment(id, add.replicas().findReplicas(id).orElseThrow()),
                     elect -> electLeader(
                             id, Optional.ofNullable(elect.leaders().get(id)).orElseThrow()),
-                    finish -> startReassignment(id, finish.replicas().findReplicas(id).orElseThrow()));
+                    finish -> startReassignment(
+                            id, finish.replicas().findReplicas(id).orElseThrow()));
         }
     }
 
@@ -86,7 +90,9 @@ public final class KafkaModel {
         Set<BrokerId> adding = new HashSet<>(targetReplicas);
         currentReplicas.forEach(adding::remove);
         List<BrokerId> assigned = new ArrayList<>(targetReplicas);
-        currentReplicas.stream().filter(broker -> !targetReplicas.contains(broker)).forEach(assigned::add);
+        currentReplicas.stream()
+                .filter(broker -> !targetReplicas.contains(broker))
+                .forEach(assigned::add);
         Set<BrokerId> removing = new HashSet<>(currentReplicas);
         targetReplicas.forEach(removing::remove);
         Replicas oldReplicas = state.replicas();
@@ -105,7 +111,11 @@ public final class KafkaModel {
         updateReplicas(
                 partition(id),
                 new Replicas(
-                        oldReplicas.assigned(), Optional.of(leader), oldReplicas.inSync(), oldReplicas.adding(), oldReplicas.removing()));
+                        oldReplicas.assigned(),
+                        Optional.of(leader),
+                        oldReplicas.inSync(),
+                        oldReplicas.adding(),
+                        oldReplicas.removing()));
         return true;
     }
 
@@ -119,7 +129,8 @@ public final class KafkaModel {
         Set<BrokerId> inSync = new HashSet<>(oldReplicas.inSync());
         inSync.addAll(oldReplicas.adding());
         inSync.retainAll(assigned);
-        Optional<BrokerId> leader = oldReplicas.leader()
+        Optional<BrokerId> leader = oldReplicas
+                .leader()
                 .filter(assigned::contains)
                 .or(() -> assigned.stream().filter(inSync::contains).findFirst());
         updateReplicas(partition(id), Replicas.withoutReassignment(assigned, leader, inSync));

@@ -11,8 +11,8 @@ import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.BrokerTraffic.AddressPair;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.KafkaWitnessReport;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
@@ -64,7 +64,9 @@ class LinkBenchmark {
                 BrokerTraffic traffic = BrokerTraffic.startMeasuring(brokers)) {
             System.out.printf("%nreplica.fetch.backoff.ms of the source's brokers: %d%n", backoff);
             witness.beginPhase("before");
-            await().pollDelay(BASELINE_DURATION).atMost(BASELINE_DURATION.multipliedBy(2)).until(() -> true);
+            await().pollDelay(BASELINE_DURATION)
+                    .atMost(BASELINE_DURATION.multipliedBy(2))
+                    .until(() -> true);
             new MeasuredReassignment(rig, witness, traffic, "once, there")
                     .runAndReport(new MovePartitions(OLD_BROKERS, NEW_BROKERS, true, BATCH, Optional.empty()));
             new MeasuredReassignment(rig, witness, traffic, "once, back")
@@ -140,8 +142,10 @@ class LinkBenchmark {
                     System.out.printf(Locale.ROOT, "  %s > %s %9.1f KiB%n", pair.from(), pair.to(), count / 1024.0));
         }
 
-        private static double trafficRatio(Map<AddressPair, Long> bytes, String fromPrefix, String toPrefix, long dataBytes) {
-            return (double) BrokerTraffic.sumBytes(bytes, (sender, receiver) -> sender.startsWith(fromPrefix) && receiver.startsWith(toPrefix))
+        private static double trafficRatio(
+                Map<AddressPair, Long> bytes, String fromPrefix, String toPrefix, long dataBytes) {
+            return (double) BrokerTraffic.sumBytes(
+                            bytes, (sender, receiver) -> sender.startsWith(fromPrefix) && receiver.startsWith(toPrefix))
                     / dataBytes;
         }
     }

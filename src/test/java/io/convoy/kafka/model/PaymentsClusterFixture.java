@@ -54,8 +54,13 @@ public final class PaymentsClusterFixture {
     public static SharedClusterMigration withDedicatedControllers() {
         String lastOldBroker = "          - {name: dc-old-3, address: 127.21.1.3, rack: dc_old-r3}\n";
         String lastNewBroker = "            - {name: dc-new-3, address: 127.21.2.3, rack: dc_new-r3}\n";
-        String text = readInventory().replace(lastOldBroker, lastOldBroker + "        controllers: [{name: old-c, address: 127.21.3.1, rack: r1}]\n")
-                .replace(lastNewBroker, lastNewBroker + "          controllers: [{name: new-c, address: 127.21.4.1, rack: r1}]\n");
+        String text = readInventory()
+                .replace(
+                        lastOldBroker,
+                        lastOldBroker + "        controllers: [{name: old-c, address: 127.21.3.1, rack: r1}]\n")
+                .replace(
+                        lastNewBroker,
+                        lastNewBroker + "          controllers: [{name: new-c, address: 127.21.4.1, rack: r1}]\n");
         Quorum quorum = new Quorum(
                 101,
                 List.of(new QuorumReplica(101, new Uuid(1, 1))),
@@ -74,7 +79,12 @@ public final class PaymentsClusterFixture {
     public static SharedClusterMigration withTraffic(Traffic traffic) {
         SharedClusterMigration migration = healthy();
         return new SharedClusterMigration(
-                migration.nodes(), migration.observed(), migration.quorum(), migration.zookeeper(), migration.sourceConfiguration(), traffic);
+                migration.nodes(),
+                migration.observed(),
+                migration.quorum(),
+                migration.zookeeper(),
+                migration.sourceConfiguration(),
+                traffic);
     }
 
     /** Returns the healthy migration with a canary topic. */
@@ -92,7 +102,8 @@ public final class PaymentsClusterFixture {
     /** Returns the healthy migration with additional settings in the old brokers' configuration file. */
     public static SharedClusterMigration withBrokerSettings(Map<String, String> settings) {
         SharedClusterMigration migration = healthy();
-        Map<String, String> mergedSettings = new TreeMap<>(migration.sourceConfiguration().settings());
+        Map<String, String> mergedSettings =
+                new TreeMap<>(migration.sourceConfiguration().settings());
         mergedSettings.putAll(settings);
         return new SharedClusterMigration(
                 migration.nodes(),

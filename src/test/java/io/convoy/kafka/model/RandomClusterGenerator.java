@@ -78,18 +78,23 @@ public final class RandomClusterGenerator {
     }
 
     private int maxReplicationFactor() {
-        int minBrokerCount = Math.min(sides.sources().size(), sides.destinations().size());
+        int minBrokerCount =
+                Math.min(sides.sources().size(), sides.destinations().size());
         boolean destinationHasFewerRacks = countRacks(sides.sources()) > countRacks(sides.destinations());
-        return Math.min(4, destinationHasFewerRacks ? Math.min(minBrokerCount, countRacks(sides.destinations())) : minBrokerCount);
+        return Math.min(
+                4,
+                destinationHasFewerRacks ? Math.min(minBrokerCount, countRacks(sides.destinations())) : minBrokerCount);
     }
 
     private PartitionState randomPartition(PartitionId id, int factor, int minInSync, boolean isPartlyMoved) {
         // A partition with replicas on both sides must not span more racks than the destination has.
         Set<BrokerId> chosenBrokers = new LinkedHashSet<>();
         while (chosenBrokers.size() < factor) {
-            boolean isInDestination = isPartlyMoved && factor <= countRacks(sides.destinations()) && random.nextInt(6) == 0;
-            chosenBrokers.add(pickRandom((isInDestination ? sides.destinations() : sides.sources()).toArray(Broker[]::new))
-                    .id());
+            boolean isInDestination =
+                    isPartlyMoved && factor <= countRacks(sides.destinations()) && random.nextInt(6) == 0;
+            chosenBrokers.add(
+                    pickRandom((isInDestination ? sides.destinations() : sides.sources()).toArray(Broker[]::new))
+                            .id());
         }
         List<BrokerId> replicas = new ArrayList<>(chosenBrokers);
         Set<BrokerId> inSync = new HashSet<>(replicas);

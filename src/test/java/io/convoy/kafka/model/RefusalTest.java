@@ -1,14 +1,14 @@
 package io.convoy.kafka.model;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.expectBlockers;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIdSet;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersWithoutRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.expectBlockers;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,14 +32,16 @@ class RefusalTest {
 
     @Test
     void anOfflinePartitionIsRefused() {
-        PartitionState offline = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.empty(), brokerIdSet(2)));
+        PartitionState offline = withReplicas(
+                ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.empty(), brokerIdSet(2)));
 
         assertRefused(initialRequest(List.of(offline), SIDES), "without a live, in-sync leader: orders-0");
     }
 
     @Test
     void aPartitionUnderMinInSyncIsRefused() {
-        PartitionState ill = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1)));
+        PartitionState ill = withReplicas(
+                ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1)));
 
         assertRefused(initialRequest(List.of(ill), SIDES), "below min.insync.replicas: orders-0");
     }
@@ -54,7 +56,12 @@ class RefusalTest {
 
     @Test
     void aReassignmentOfSomebodyElseIsRefused() {
-        Replicas replicas = new Replicas(brokerIds(11, 1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), brokerIdSet(11), brokerIdSet(3));
+        Replicas replicas = new Replicas(
+                brokerIds(11, 1, 2, 3),
+                Optional.of(new BrokerId(1)),
+                brokerIdSet(1, 2, 3),
+                brokerIdSet(11),
+                brokerIdSet(3));
 
         assertRefused(
                 initialRequest(List.of(withReplicas(ORDERS, replicas)), SIDES),
@@ -64,7 +71,12 @@ class RefusalTest {
     @Test
     void aReassignmentWithinOwnBrokersThatNoPlanMakesIsRefused() {
         ReassignmentPlan plan = plan(initialRequest(List.of(ORDERS), SIDES));
-        Replicas replicas = new Replicas(brokerIds(11, 2, 3, 1), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), brokerIdSet(11), brokerIdSet(1));
+        Replicas replicas = new Replicas(
+                brokerIds(11, 2, 3, 1),
+                Optional.of(new BrokerId(1)),
+                brokerIdSet(1, 2, 3),
+                brokerIdSet(11),
+                brokerIdSet(1));
 
         assertRefused(
                 new ReassignmentRequest(
@@ -78,12 +90,20 @@ class RefusalTest {
     @Test
     void ownReassignmentsAreGoneOnWith() {
         ReassignmentPlan plan = plan(initialRequest(List.of(ORDERS), SIDES));
-        BrokerId leader = plan.decision().to().findReplicas(ORDERS.id()).orElseThrow().get(0);
+        BrokerId leader =
+                plan.decision().to().findReplicas(ORDERS.id()).orElseThrow().get(0);
         Replicas replicas = new Replicas(
-                brokerIds(leader.value(), 1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), Set.of(leader), Set.of());
+                brokerIds(leader.value(), 1, 2, 3),
+                Optional.of(new BrokerId(1)),
+                brokerIdSet(1, 2, 3),
+                Set.of(leader),
+                Set.of());
 
         ReassignmentPlan rest = plan(new ReassignmentRequest(
-                List.of(withReplicas(ORDERS, replicas)), SIDES, plan.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
+                List.of(withReplicas(ORDERS, replicas)),
+                SIDES,
+                plan.decision(),
+                ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         assertThat(rest.decision()).isEqualTo(plan.decision());
         assertThat(rest.isComplete()).isFalse();
@@ -100,19 +120,22 @@ class RefusalTest {
     void fewerBrokersThanReplicasAreRefusedWithTheTopic() {
         SourceAndDestination sides = new SourceAndDestination(brokersWithoutRacks(1, 3), brokersWithoutRacks(11, 2));
 
-        assertRefused(initialRequest(List.of(ORDERS), sides), "2 brokers, too few for the replication factor of orders (3)");
+        assertRefused(
+                initialRequest(List.of(ORDERS), sides), "2 brokers, too few for the replication factor of orders (3)");
     }
 
     @Test
     void fewerRacksThanBeforeAreRefusedWithTheTopic() {
         SourceAndDestination sides = new SourceAndDestination(SIDES.sources(), brokersInRacks(11, "a", "b", "a", "b"));
 
-        assertRefused(initialRequest(List.of(ORDERS), sides), "2 racks, and the replicas of these are in more: orders (3)");
+        assertRefused(
+                initialRequest(List.of(ORDERS), sides), "2 racks, and the replicas of these are in more: orders (3)");
     }
 
     @Test
     void asManyRacksAsBeforeAreEnoughForMoreReplicas() {
-        SourceAndDestination sides = new SourceAndDestination(brokersInRacks(1, "a", "b", "a"), brokersInRacks(11, "a", "b", "a"));
+        SourceAndDestination sides =
+                new SourceAndDestination(brokersInRacks(1, "a", "b", "a"), brokersInRacks(11, "a", "b", "a"));
 
         assertThat(plan(initialRequest(List.of(ORDERS), sides)).isComplete()).isFalse();
     }
@@ -140,20 +163,25 @@ class RefusalTest {
         PartitionState stretched = withReplicas(
                 healthyPartition("orders", 0, "1GiB", 11, 12, 1),
                 Replicas.withoutReassignment(brokerIds(11, 12, 1, 2), Optional.of(new BrokerId(1)), brokerIdSet(1, 2)));
-        AssignmentDecision decision =
-                new AssignmentDecision(Assignment.NONE, new Assignment(java.util.Map.of(ORDERS.id(), brokerIds(11, 12, 13))));
+        AssignmentDecision decision = new AssignmentDecision(
+                Assignment.NONE, new Assignment(java.util.Map.of(ORDERS.id(), brokerIds(11, 12, 13))));
 
         assertRefused(
-                new ReassignmentRequest(List.of(stretched), SIDES, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)),
+                new ReassignmentRequest(
+                        List.of(stretched),
+                        SIDES,
+                        decision,
+                        ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)),
                 "would fall below min.insync.replicas");
     }
 
     @Test
     void everyReasonIsGivenAtOnceWithItsRemedy() {
-        PartitionState offline = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.empty(), brokerIdSet(2)));
+        PartitionState offline = withReplicas(
+                ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.empty(), brokerIdSet(2)));
 
-        List<MigrationBlocker> objections =
-                expectBlockers(initialRequest(List.of(offline), new SourceAndDestination(SIDES.sources(), brokersWithoutRacks(11, 2))));
+        List<MigrationBlocker> objections = expectBlockers(initialRequest(
+                List.of(offline), new SourceAndDestination(SIDES.sources(), brokersWithoutRacks(11, 2))));
 
         assertThat(objections).hasSizeGreaterThanOrEqualTo(3);
         assertThat(objections)

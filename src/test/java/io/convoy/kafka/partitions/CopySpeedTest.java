@@ -24,8 +24,10 @@ class CopySpeedTest {
 
     @Test
     void itIsMeasuredAnewAfterAnHourAndWhenMoreIsLeftThanBefore() {
-        assertThat(SPEED.restartIfStale(START.plusSeconds(3601), 400)).isEqualTo(new CopySpeed(START.plusSeconds(3601), 400));
-        assertThat(SPEED.restartIfStale(START.plusSeconds(60), 1001)).isEqualTo(new CopySpeed(START.plusSeconds(60), 1001));
+        assertThat(SPEED.restartIfStale(START.plusSeconds(3601), 400))
+                .isEqualTo(new CopySpeed(START.plusSeconds(3601), 400));
+        assertThat(SPEED.restartIfStale(START.plusSeconds(60), 1001))
+                .isEqualTo(new CopySpeed(START.plusSeconds(60), 1001));
         assertThat(SPEED.restartIfStale(START.plusSeconds(60), 999)).isEqualTo(SPEED);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.Assignment;
@@ -26,10 +26,15 @@ class FullDisksTest {
                 new BrokerId(1), "/data", 99L << 30, Optional.of(100L << 30), Optional.of(1L), Optional.empty());
         FullDiskCheck back = new FullDiskCheck(
                 new MovePartitions(List.of(4), List.of(1, 2, 3), false, 3, Optional.empty()),
-                new KafkaView("payments", List.of(), List.of(ORDERS, healthyPartition("fresh", 0, "1GiB", 4)), List.of(full)));
+                new KafkaView(
+                        "payments",
+                        List.of(),
+                        List.of(ORDERS, healthyPartition("fresh", 0, "1GiB", 4)),
+                        List.of(full)));
 
         assertThat(back.wouldCopyToFullDisk(finish(ORDERS, 1, 2, 3))).isFalse();
-        assertThat(back.wouldCopyToFullDisk(finish(healthyPartition("fresh", 0, "1GiB", 4), 1))).isTrue();
+        assertThat(back.wouldCopyToFullDisk(finish(healthyPartition("fresh", 0, "1GiB", 4), 1)))
+                .isTrue();
     }
 
     private static List<ReassignmentOperation> finish(PartitionState partition, int... target) {

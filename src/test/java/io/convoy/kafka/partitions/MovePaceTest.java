@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class MovePaceTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Optional<Duration> LONG = Optional.of(ReassignmentConcurrency.MAX_TOLERATED_WAIT.plusMillis(1));
+    private static final Optional<Duration> LONG =
+            Optional.of(ReassignmentConcurrency.MAX_TOLERATED_WAIT.plusMillis(1));
     private static final Optional<Duration> SHORT = Optional.of(Duration.ofMillis(3));
     private static final int PLANNED = 4;
 
@@ -60,7 +61,8 @@ class MovePaceTest {
 
     @Test
     void theLongestWaitAndTheFewestCopiesAreToldInTheEnd() {
-        ReassignmentConcurrency pace = first().adapt(LONG, false, PLANNED, START).adapt(SHORT, false, PLANNED, START.plusSeconds(1));
+        ReassignmentConcurrency pace =
+                first().adapt(LONG, false, PLANNED, START).adapt(SHORT, false, PLANNED, START.plusSeconds(1));
 
         assertThat(pace.toEvidence(PLANNED).orElseThrow()).contains("501 ms", "4 down to 2 partitions");
         assertThat(first().toEvidence(PLANNED)).isEmpty();
@@ -74,11 +76,14 @@ class MovePaceTest {
                 .withSpeed(new CopySpeed(START, 7))
                 .withLagSample(Optional.of(lagSample));
 
-        assertThat(StepMemoryRoundTrip.writeAndReadBack(memory, ReassignmentMemory.class)).isEqualTo(memory);
-        assertThat(StepMemoryRoundTrip.writeAndReadBack(memory.withLagSample(Optional.of(lagSample.withoutLag())), ReassignmentMemory.class)
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(memory, ReassignmentMemory.class))
+                .isEqualTo(memory);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(
+                                memory.withLagSample(Optional.of(lagSample.withoutLag())), ReassignmentMemory.class)
                         .lagSample())
                 .hasValue(lagSample.withoutLag());
-        assertThat(StepMemoryRoundTrip.writeAndReadBack(ReassignmentMemory.EMPTY, ReassignmentMemory.class)).isEqualTo(ReassignmentMemory.EMPTY);
+        assertThat(StepMemoryRoundTrip.writeAndReadBack(ReassignmentMemory.EMPTY, ReassignmentMemory.class))
+                .isEqualTo(ReassignmentMemory.EMPTY);
     }
 
     private static ReassignmentConcurrency first() {

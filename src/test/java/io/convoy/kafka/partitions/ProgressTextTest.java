@@ -11,8 +11,10 @@ class ProgressTextTest {
 
     @Test
     void noTimeIsEstimatedWhenOnlyElectionsAreLeft() {
-        assertThat(ReassignmentProgress.describeEstimate(0, Optional.of(Duration.ZERO))).isEmpty();
-        assertThat(ReassignmentProgress.describeEstimate(10, Optional.of(Duration.ZERO))).isEmpty();
+        assertThat(ReassignmentProgress.describeEstimate(0, Optional.of(Duration.ZERO)))
+                .isEmpty();
+        assertThat(ReassignmentProgress.describeEstimate(10, Optional.of(Duration.ZERO)))
+                .isEmpty();
         assertThat(ReassignmentProgress.describeEstimate(10, Optional.of(Duration.ofMinutes(2))))
                 .isEqualTo(", about 2 min of copying");
     }

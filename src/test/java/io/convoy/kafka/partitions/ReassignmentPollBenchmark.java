@@ -20,7 +20,9 @@ class ReassignmentPollBenchmark {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         List<Long> millis = new ArrayList<>();
         IntSummaryStatistics recordLengths = new IntSummaryStatistics();
-        for (long cpuNanosBefore = threads.getCurrentThreadCpuTime(); reassignment.poll(); cpuNanosBefore = threads.getCurrentThreadCpuTime()) {
+        for (long cpuNanosBefore = threads.getCurrentThreadCpuTime();
+                reassignment.poll();
+                cpuNanosBefore = threads.getCurrentThreadCpuTime()) {
             millis.add((threads.getCurrentThreadCpuTime() - cpuNanosBefore) / 1_000_000);
             recordLengths.accept(reassignment.ledger.serializedLength());
             reassignment.advanceToNextPoll();

@@ -15,6 +15,7 @@ public final class ShortTimeoutHandlerFactory {
             ThrottleManager throttleManager,
             ProducerLatency producers,
             Duration missingBrokerTimeout) {
-        return new MovePartitionsHandler(connections, decisions, throttleManager, producers, new MissingBrokerTracker(missingBrokerTimeout));
+        return new MovePartitionsHandler(
+                connections, decisions, throttleManager, producers, new MissingBrokerTracker(missingBrokerTimeout));
     }
 }

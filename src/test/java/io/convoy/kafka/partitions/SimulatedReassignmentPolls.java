@@ -35,7 +35,8 @@ final class SimulatedReassignmentPolls {
     private final StepContext baseContext = InMemoryKubernetesClients.stepContext();
     private final ThrottleManager throttleManager = new ThrottleManager(ledger);
     private final StepMemory<ReassignmentMemory> memory = new StepMemory<>(Optional.empty());
-    private final MovePartitions step = new MovePartitions(List.of(), List.of(), true, 3, Optional.of(BYTES_PER_SECOND));
+    private final MovePartitions step =
+            new MovePartitions(List.of(), List.of(), true, 3, Optional.of(BYTES_PER_SECOND));
     private final LiveCluster liveCluster;
     private final TrackedReassignment reassignment;
     private List<ReassignmentOperation> requestedOperations = List.of();
@@ -49,7 +50,8 @@ final class SimulatedReassignmentPolls {
         admin = new SimulatedAdmin(cluster, request.sides());
         liveCluster = admin.liveCluster();
         KafkaView view = new KafkaView("id", liveCluster.readLiveBrokers().brokers(), request.partitions());
-        reassignment = new TrackedReassignment(step, request, ReassignmentFixtures.plan(request), view, Duration.ofDays(1));
+        reassignment =
+                new TrackedReassignment(step, request, ReassignmentFixtures.plan(request), view, Duration.ofDays(1));
     }
 
     /** Polls once, and returns false when all partitions have been moved. */
@@ -58,7 +60,8 @@ final class SimulatedReassignmentPolls {
             return false;
         }
         ReassignmentMemory storedMemory = memory.get().orElse(ReassignmentMemory.EMPTY);
-        ReassignmentConcurrency concurrency = storedMemory.concurrency().orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), now));
+        ReassignmentConcurrency concurrency =
+                storedMemory.concurrency().orElseGet(() -> ReassignmentConcurrency.initial(step.batch(), now));
         memory.set(storedMemory.withConcurrency(concurrency.adapt(
                 ProducerLatency.LatencyReading.of(Duration.ZERO).maxWait(),
                 reassignment.movingTopicsView().hasLaggingReplicas(),
@@ -88,6 +91,7 @@ final class SimulatedReassignmentPolls {
     }
 
     void removeThrottle() {
-        throttleManager.removeThrottle(new ThrottleContext(baseContext.cluster().name(), liveCluster, reassignment.movingTopicsView()));
+        throttleManager.removeThrottle(
+                new ThrottleContext(baseContext.cluster().name(), liveCluster, reassignment.movingTopicsView()));
     }
 }

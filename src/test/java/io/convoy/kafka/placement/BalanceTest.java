@@ -1,11 +1,11 @@
 package io.convoy.kafka.placement;
 
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersWithoutRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ByteSize;
@@ -34,7 +34,9 @@ class BalanceTest {
     void equalRacksAreEvenWithinTheAim(long seed) {
         List<PartitionState> partitions = skewed(seed, 2000);
 
-        assertEven(plan(initialRequest(partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))))
+        assertEven(plan(initialRequest(
+                        partitions,
+                        new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))))
                 .balance());
     }
 
@@ -59,12 +61,16 @@ class BalanceTest {
     void aRackWithFewerBrokersHoldsItsReplicaOfEverythingAndTheOthersShareTheRest() {
         SourceAndDestination sides = new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "b", "c", "c"));
 
-        PlacementBalance balance =
-                plan(initialRequest(healthyTopic("orders", 120, "1GiB", 1, 2, 3), sides)).balance();
+        PlacementBalance balance = plan(initialRequest(healthyTopic("orders", 120, "1GiB", 1, 2, 3), sides))
+                .balance();
 
         assertEven(balance);
-        assertThat(balance.loads()).extracting(PlacementBalance.BrokerLoad::replicas).containsExactly(120, 60, 60, 60, 60);
-        assertThat(balance.loads()).extracting(PlacementBalance.BrokerLoad::leaders).containsExactly(24, 24, 24, 24, 24);
+        assertThat(balance.loads())
+                .extracting(PlacementBalance.BrokerLoad::replicas)
+                .containsExactly(120, 60, 60, 60, 60);
+        assertThat(balance.loads())
+                .extracting(PlacementBalance.BrokerLoad::leaders)
+                .containsExactly(24, 24, 24, 24, 24);
     }
 
     @Test
@@ -84,8 +90,8 @@ class BalanceTest {
     void eachTopicIsSpreadOverAllBrokers() {
         List<PartitionState> partitions = skewed(9, 2000);
 
-        ReassignmentPlan plan =
-                plan(initialRequest(partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))));
+        ReassignmentPlan plan = plan(initialRequest(
+                partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))));
 
         for (int topic = 0; topic < 40; topic++) {
             assertThat(IntStream.of(loads("topic" + topic, plan, brokers -> brokers)))
@@ -112,7 +118,8 @@ class BalanceTest {
         partitions.add(healthyPartition("history", 0, "900GiB", 2, 3, 1));
 
         PlacementBalance balance = plan(initialRequest(
-                        partitions, new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))))
+                        partitions,
+                        new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "c", "a", "b", "c"))))
                 .balance();
 
         assertThat(balance.bytes().percent()).isGreaterThan(2);
@@ -139,7 +146,8 @@ class BalanceTest {
                         new BrokerId(11 + destinations.size()), Optional.empty(), Optional.of(ByteSize.parse(size)))));
 
         PlacementBalance balance = plan(initialRequest(
-                        healthyTopic("orders", 90, "5GiB", 1), new SourceAndDestination(brokersWithoutRacks(1, 3), destinations)))
+                        healthyTopic("orders", 90, "5GiB", 1),
+                        new SourceAndDestination(brokersWithoutRacks(1, 3), destinations)))
                 .balance();
 
         assertThat(balance.loads())
@@ -152,8 +160,8 @@ class BalanceTest {
         SourceAndDestination sides =
                 new SourceAndDestination(SOURCES, brokersInRacks(11, "a", "b", "b", "b", "c", "c", "c", "c", "c", "c"));
 
-        PlacementBalance balance =
-                plan(initialRequest(healthyTopic("orders", 300, "1GiB", 1, 2, 3), sides)).balance();
+        PlacementBalance balance = plan(initialRequest(healthyTopic("orders", 300, "1GiB", 1, 2, 3), sides))
+                .balance();
 
         assertThat(balance.rackImbalance())
                 .hasValue(
@@ -172,7 +180,9 @@ class BalanceTest {
         PlacementBalance balance = plan(BenchmarkCluster.renewed(3_000, 30, 3).request(AssignmentDecision.NONE))
                 .balance();
 
-        assertThat(balance.loads().stream().mapToInt(PlacementBalance.BrokerLoad::leaders).sum())
+        assertThat(balance.loads().stream()
+                        .mapToInt(PlacementBalance.BrokerLoad::leaders)
+                        .sum())
                 .isEqualTo(3_000);
         assertThat(balance.loads()).allSatisfy(load -> assertThat(load.leaders())
                 .as("of 100, on %s", load.broker())
@@ -187,7 +197,8 @@ class BalanceTest {
         List<PartitionState> partitions = IntStream.range(0, 7)
                 .mapToObj(i -> healthyPartition("orders", i, (1 + random.nextInt(50)) + "GiB", 1, 2))
                 .collect(Collectors.toList());
-        SourceAndDestination sides = new SourceAndDestination(brokersInRacks(1, "a", "b"), brokersInRacks(11, "a", "b", "a", "b"));
+        SourceAndDestination sides =
+                new SourceAndDestination(brokersInRacks(1, "a", "b"), brokersInRacks(11, "a", "b", "a", "b"));
 
         PlacementBalance balance = plan(initialRequest(partitions, sides)).balance();
 

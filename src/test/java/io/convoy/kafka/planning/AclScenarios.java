@@ -13,8 +13,8 @@ import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.guards.GuardProbe;
 import io.convoy.kafka.guards.HiddenTopicsGuard;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
-import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.KafkaClusterPair;
+import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
@@ -57,7 +57,8 @@ final class AclScenarios implements AutoCloseable {
     static KafkaRig rigWithOrdinaryLogin() {
         return new KafkaRig(KafkaClusterPair.SOURCE, KafkaClusterPair.DESTINATION)
                 .withAccess(
-                        KafkaClusterPair.LISTENERS.mutualTlsAccess(Optional.of(SecuredListeners.storeReference("client.p12", "store"))),
+                        KafkaClusterPair.LISTENERS.mutualTlsAccess(
+                                Optional.of(SecuredListeners.storeReference("client.p12", "store"))),
                         Optional.empty())
                 .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
     }
@@ -116,7 +117,10 @@ final class AclScenarios implements AutoCloseable {
         admin.alterConsumerGroupOffsets("payroll", Map.of(new TopicPartition("payments", 0), new OffsetAndMetadata(0)))
                 .all()
                 .get();
-        grantPermission(OWNER_PRINCIPAL, AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "payroll", PatternType.LITERAL));
+        grantPermission(
+                OWNER_PRINCIPAL,
+                AclOperation.READ,
+                new ResourcePattern(ResourceType.GROUP, "payroll", PatternType.LITERAL));
         awaitAssertion(() -> assertThat(listBlockers(planners().get(2)))
                 .anyMatch(message -> message.contains("does not allow describing group payroll")));
     }
@@ -137,7 +141,10 @@ final class AclScenarios implements AutoCloseable {
     }
 
     private TopicVisibility readVisibility(Set<String> suspects) {
-        return rig.connections().getCluster(rig.cluster()).withAdmin(AclReader::new).readVisibility(List.of(1), suspects);
+        return rig.connections()
+                .getCluster(rig.cluster())
+                .withAdmin(AclReader::new)
+                .readVisibility(List.of(1), suspects);
     }
 
     private List<String> checkGuard(ChangePlan plan, String stepName, Direction direction) {

@@ -9,13 +9,13 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.kafka.brokers.JoinBrokersHandler;
-import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.KafkaAccessException;
+import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.partitions.ProducerLatency;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
-import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.KafkaClusterPair;
+import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
@@ -84,10 +84,12 @@ class KafkaAccessIT {
         SecretReference rotated = SecuredListeners.secretReference("rotated");
 
         assertBlocked(LISTENERS.scramAccess(rotated), "refused the login of access.credentials (" + rotated + ")");
-        assertThatThrownBy(() -> rig.connections().getCluster(rig.cluster()).readState()).isInstanceOf(KafkaAccessException.class);
+        assertThatThrownBy(() -> rig.connections().getCluster(rig.cluster()).readState())
+                .isInstanceOf(KafkaAccessException.class);
 
         SecuredListeners.writeSecret("rotated", "convoy-user:" + SecuredListeners.PASSWORD);
-        assertThat(rig.connections().getCluster(rig.cluster()).readState().brokers()).hasSize(1);
+        assertThat(rig.connections().getCluster(rig.cluster()).readState().brokers())
+                .hasSize(1);
     }
 
     @Test
@@ -95,7 +97,8 @@ class KafkaAccessIT {
         SecuredListeners.writeSecret("wrong", "not-the-password");
 
         assertBlocked(
-                LISTENERS.plainAccess(SecuredListeners.LOGIN, Mechanism.SCRAM_SHA_256), "enabled mechanisms are [PLAIN]");
+                LISTENERS.plainAccess(SecuredListeners.LOGIN, Mechanism.SCRAM_SHA_256),
+                "enabled mechanisms are [PLAIN]");
         assertBlocked(LISTENERS.scramAccessTrusting("clients.p12"), "Convoy used access.trustStore (file:");
         assertBlocked(LISTENERS.mutualTlsAccess(Optional.empty()), "no access.keyStore");
         assertBlocked(
@@ -147,7 +150,12 @@ class KafkaAccessIT {
         steps.deleteNode(provision, first);
         await().atMost(Duration.ofMinutes(3))
                 .ignoreExceptions()
-                .until(() -> rig.connections().getCluster(rig.cluster()).readLiveBrokers().ids().size() == 1);
+                .until(() -> rig.connections()
+                                .getCluster(rig.cluster())
+                                .readLiveBrokers()
+                                .ids()
+                                .size()
+                        == 1);
 
         assertThat(outcome.toString())
                 .contains("dc-to-1: listener PLAIN is not set, expected SASL_PLAINTEXT")
@@ -158,8 +166,7 @@ class KafkaAccessIT {
     @Test
     void aCanaryFeelsHowLongProducersWaitAndOnlyOnce() {
         KafkaView view = lookingWithCanary("payments");
-        await().atMost(Duration.ofMinutes(3))
-                .until(() -> felt(view).maxWait().isPresent());
+        await().atMost(Duration.ofMinutes(3)).until(() -> felt(view).maxWait().isPresent());
         LabNode broker = KafkaClusterPair.sourceNode();
 
         broker.freeze();

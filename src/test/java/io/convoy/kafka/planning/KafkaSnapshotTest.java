@@ -23,7 +23,8 @@ class KafkaSnapshotTest {
 
     @Test
     void theChoiceFollowsFromWhatWasSeen() {
-        KafkaPlanningSnapshot snapshot = new KafkaPlanningSnapshot(MOVE, PaymentsClusterFixture.healthy().quorum(), List.of("INTERNAL", "PUBLIC"));
+        KafkaPlanningSnapshot snapshot = new KafkaPlanningSnapshot(
+                MOVE, PaymentsClusterFixture.healthy().quorum(), List.of("INTERNAL", "PUBLIC"));
 
         assertThat(snapshot.chooseStrategy().proposedStrategy()).isEqualTo("kafka-shared-cluster");
         assertThat(snapshot.chooseStrategy().rationale()).contains("must offer the listeners INTERNAL, PUBLIC");
@@ -31,8 +32,8 @@ class KafkaSnapshotTest {
 
     @Test
     void noBrokersAreProposedToJoinWhereStrimziRunsTheOthers() {
-        KafkaPlanningSnapshot snapshot =
-                new KafkaPlanningSnapshot(MOVE, PaymentsClusterFixture.healthy().quorum(), List.of("PLAIN-9092", "REPLICATION-9091"));
+        KafkaPlanningSnapshot snapshot = new KafkaPlanningSnapshot(
+                MOVE, PaymentsClusterFixture.healthy().quorum(), List.of("PLAIN-9092", "REPLICATION-9091"));
 
         assertThat(snapshot.chooseStrategy().drawbacksOf("kafka-shared-cluster"))
                 .containsExactly("Strimzi runs its brokers, and no brokers from elsewhere can join them");
@@ -54,7 +55,8 @@ class KafkaSnapshotTest {
                 new NonConsumerGroup("mails", GroupKind.SHARE, true),
                 new NonConsumerGroup("orders", GroupKind.SHARE, false),
                 new NonConsumerGroup("totals", GroupKind.STREAMS, true));
-        KafkaPlanningSnapshot snapshot = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
+        KafkaPlanningSnapshot snapshot =
+                new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
         KafkaPlanningSnapshot none = new KafkaPlanningSnapshot(MOVE, Optional.empty(), List.of());
         ChangePlan plan = planned(strategy);
 
@@ -71,7 +73,8 @@ class KafkaSnapshotTest {
 
     private static ChangePlan planned(String strategy) {
         return switch (strategy) {
-            case SharedClusterPlanBuilder.STRATEGY -> SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.healthy());
+            case SharedClusterPlanBuilder.STRATEGY ->
+                SharedClusterPlanBuilder.build("fleet", PaymentsClusterFixture.healthy());
             case MirrorMakerPlanBuilder.STRATEGY -> MirrorMakerPlanBuilder.build("fleet", MOVE);
             default -> DrainOutPlanBuilder.build("fleet", MOVE);
         };
@@ -79,11 +82,11 @@ class KafkaSnapshotTest {
 
     @Test
     void onlyThePlanThatTheInventoryDemandsIsToldWhatElseWouldDo() {
-        KafkaPlanningSnapshot unseen =
-                new KafkaPlanningSnapshot(new TwoClusterMigration(MOVE.nodes(), Optional.empty()), Optional.empty(), List.of());
+        KafkaPlanningSnapshot unseen = new KafkaPlanningSnapshot(
+                new TwoClusterMigration(MOVE.nodes(), Optional.empty()), Optional.empty(), List.of());
         ChangePlan other = DrainOutPlanBuilder.build("fleet", unseen.migration());
-        ChangePlan demanded =
-                SharedClusterPlanBuilder.build("fleet", SharedClusterMigration.fromInventory(unseen.cluster(), Optional.empty()));
+        ChangePlan demanded = SharedClusterPlanBuilder.build(
+                "fleet", SharedClusterMigration.fromInventory(unseen.cluster(), Optional.empty()));
 
         assertThat(unseen.addStrategyAdvice(other)).isEqualTo(other);
         assertThat(unseen.addStrategyAdvice(demanded).findings().get(0).message())

@@ -60,7 +60,8 @@ public final class SecuredListeners {
                 "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SCRAM:SASL_SSL,PLAIN:SASL_PLAINTEXT,MUTUAL:SSL");
         settings.put("listener.name.scram.sasl.enabled.mechanisms", "SCRAM-SHA-512");
         settings.put(
-                "listener.name.scram.scram-sha-512.sasl.jaas.config", LOGIN_MODULE_PACKAGE + "scram.ScramLoginModule required;");
+                "listener.name.scram.scram-sha-512.sasl.jaas.config",
+                LOGIN_MODULE_PACKAGE + "scram.ScramLoginModule required;");
         settings.put("listener.name.plain.sasl.enabled.mechanisms", "PLAIN");
         settings.put(
                 "listener.name.plain.plain.sasl.jaas.config",
@@ -149,7 +150,10 @@ public final class SecuredListeners {
                 login,
                 Optional.empty(),
                 Optional.of(new KafkaSecurity(
-                        protocol, Optional.of(mechanism), Optional.of(storeReference(trustStore, "store")), Optional.empty())));
+                        protocol,
+                        Optional.of(mechanism),
+                        Optional.of(storeReference(trustStore, "store")),
+                        Optional.empty())));
     }
 
     static Store storeReference(String file, String password) {

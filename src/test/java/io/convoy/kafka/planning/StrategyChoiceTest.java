@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
 import io.convoy.kafka.sharedcluster.StrategyInputs;
+import io.convoy.kafka.sharedcluster.StrategyInputs.KafkaVersion;
 import io.convoy.kafka.sharedcluster.StrategyInputs.MetadataMode;
 import io.convoy.kafka.sharedcluster.StrategyInputs.ReplicaCapacity;
-import io.convoy.kafka.sharedcluster.StrategyInputs.KafkaVersion;
 import io.convoy.kafka.twoclusters.TwoClustersTest;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -83,13 +83,15 @@ class StrategyChoiceTest {
 
     @Test
     void theListenersThatNewBrokersMustOfferAreNamed() {
-        assertThat(StrategyChoice.choose(usual("???")).rationale()).contains("must offer the listeners INTERNAL, PUBLIC");
+        assertThat(StrategyChoice.choose(usual("???")).rationale())
+                .contains("must offer the listeners INTERNAL, PUBLIC");
     }
 
     @Test
     void aProposedPlanSaysWhyAndWhyNotTheOthers() {
         StrategyChoice choice = StrategyChoice.choose(usual("ny?"));
-        ChangePlan plan = new StrategyAdvice(choice).explainProposed(DrainOutPlanBuilder.build("fleet", TwoClustersTest.move()));
+        ChangePlan plan =
+                new StrategyAdvice(choice).explainProposed(DrainOutPlanBuilder.build("fleet", TwoClustersTest.move()));
 
         assertThat(plan.summary()).contains("Proposed by Convoy: order may be given up");
         assertThat(plan.findings())
@@ -145,13 +147,13 @@ class StrategyChoiceTest {
     }
 
     private static UnaryOperator<StrategyInputs> stateful(String topic) {
-        return usual ->
-                new StrategyInputs(usual.clients(), usual.metadata(), usual.version(), usual.capacity(), List.of(topic));
+        return usual -> new StrategyInputs(
+                usual.clients(), usual.metadata(), usual.version(), usual.capacity(), List.of(topic));
     }
 
     private static UnaryOperator<StrategyInputs> metadata(MetadataMode metadata, String version) {
-        return usual ->
-                new StrategyInputs(usual.clients(), metadata, KafkaVersion.parse(version), usual.capacity(), usual.statefulTopics());
+        return usual -> new StrategyInputs(
+                usual.clients(), metadata, KafkaVersion.parse(version), usual.capacity(), usual.statefulTopics());
     }
 
     private static UnaryOperator<StrategyInputs> room(int replicas, int racks, int newBrokers, int newRacks) {
@@ -163,6 +165,7 @@ class StrategyChoiceTest {
     }
 
     private static UnaryOperator<StrategyInputs> in(ReplicaCapacity room) {
-        return usual -> new StrategyInputs(usual.clients(), usual.metadata(), usual.version(), room, usual.statefulTopics());
+        return usual ->
+                new StrategyInputs(usual.clients(), usual.metadata(), usual.version(), room, usual.statefulTopics());
     }
 }

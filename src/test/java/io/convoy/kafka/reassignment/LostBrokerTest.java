@@ -1,12 +1,12 @@
 package io.convoy.kafka.reassignment;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.expectBlockers;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIdSet;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.expectBlockers;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,9 +31,12 @@ class LostBrokerTest {
 
     @Test
     void aLostSourceBrokerHoldsNobodyUp() {
-        PartitionState left = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(2)), brokerIdSet(2, 3)));
+        PartitionState left = withReplicas(
+                ORDERS,
+                Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(2)), brokerIdSet(2, 3)));
 
-        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, brokerIdSet(1), false));
+        ReassignmentPlan plan =
+                plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, brokerIdSet(1), false));
 
         assertThat(ModelReassignment.firstOperations(plan).get(0))
                 .isInstanceOfSatisfying(ReassignmentOperation.Add.class, add -> assertThat(
@@ -44,7 +47,8 @@ class LostBrokerTest {
 
     @Test
     void whatALostDestinationBrokerWasToGetGoesToAnother() {
-        AssignmentDecision decision = plan(initialRequest(List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
+        AssignmentDecision decision = plan(initialRequest(
+                        List.of(ORDERS), new SourceAndDestination(SOURCES, DESTINATIONS)))
                 .decision();
         List<BrokerId> before = decision.to().findReplicas(ORDERS.id()).orElseThrow();
         BrokerId lost = before.get(1);
@@ -66,7 +70,9 @@ class LostBrokerTest {
                 decision,
                 ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
-        assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSize(3).doesNotContain(lost);
+        assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow())
+                .hasSize(3)
+                .doesNotContain(lost);
     }
 
     @Test
@@ -102,9 +108,12 @@ class LostBrokerTest {
 
     @Test
     void aPartitionThatIsFirstSeenWithALostReplicaKeepsItsReplicationFactor() {
-        PartitionState left = withReplicas(ORDERS, Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(2)), brokerIdSet(2, 3)));
+        PartitionState left = withReplicas(
+                ORDERS,
+                Replicas.withoutReassignment(brokerIds(1, 2, 3), Optional.of(new BrokerId(2)), brokerIdSet(2, 3)));
 
-        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, brokerIdSet(1), false));
+        ReassignmentPlan plan =
+                plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, brokerIdSet(1), false));
 
         assertThat(plan.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSize(3);
     }
@@ -112,22 +121,39 @@ class LostBrokerTest {
     @Test
     void theWayBackEndsACopyToALostBroker() {
         PartitionState stuck = withReplicas(
-                ORDERS, new Replicas(brokerIds(14, 1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), brokerIdSet(14), Set.of()));
+                ORDERS,
+                new Replicas(
+                        brokerIds(14, 1, 2, 3),
+                        Optional.of(new BrokerId(1)),
+                        brokerIdSet(1, 2, 3),
+                        brokerIdSet(14),
+                        Set.of()));
 
-        ReassignmentPlan plan = plan(request(List.of(stuck), DESTINATIONS.subList(0, 3), SOURCES, brokerIdSet(14), true));
+        ReassignmentPlan plan =
+                plan(request(List.of(stuck), DESTINATIONS.subList(0, 3), SOURCES, brokerIdSet(14), true));
 
-        assertThat(ModelReassignment.firstOperations(plan)).singleElement().isInstanceOf(ReassignmentOperation.Finish.class);
+        assertThat(ModelReassignment.firstOperations(plan))
+                .singleElement()
+                .isInstanceOf(ReassignmentOperation.Finish.class);
     }
 
     @Test
     void aCopyToSeveralBrokersIsAskedForAnewWhenOneOfThemIsLost() {
         PartitionState stuck = withReplicas(
                 ORDERS,
-                new Replicas(brokerIds(11, 14, 1, 2, 3), Optional.of(new BrokerId(1)), brokerIdSet(1, 2, 3), brokerIdSet(11, 14), Set.of()));
+                new Replicas(
+                        brokerIds(11, 14, 1, 2, 3),
+                        Optional.of(new BrokerId(1)),
+                        brokerIdSet(1, 2, 3),
+                        brokerIdSet(11, 14),
+                        Set.of()));
 
-        ReassignmentPlan plan = plan(request(List.of(stuck), SOURCES, DESTINATIONS.subList(0, 3), brokerIdSet(14), false));
+        ReassignmentPlan plan =
+                plan(request(List.of(stuck), SOURCES, DESTINATIONS.subList(0, 3), brokerIdSet(14), false));
 
-        assertThat(ModelReassignment.firstOperations(plan)).singleElement().isInstanceOf(ReassignmentOperation.Add.class);
+        assertThat(ModelReassignment.firstOperations(plan))
+                .singleElement()
+                .isInstanceOf(ReassignmentOperation.Add.class);
     }
 
     @Test
@@ -136,8 +162,9 @@ class LostBrokerTest {
         List<PartitionState> mixed = List.of(healthyPartition("orders", 0, "1GiB", 1, 12, 13));
         AssignmentDecision there = plan(initialRequest(mixed, sides)).decision();
 
-        ReassignmentPlan back =
-                plan(new ReassignmentRequest(mixed, sides, there, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)).reversed());
+        ReassignmentPlan back = plan(new ReassignmentRequest(
+                        mixed, sides, there, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE))
+                .reversed());
 
         assertThat(back.decision().to().findReplicas(ORDERS.id()).orElseThrow()).hasSameElementsAs(brokerIds(1, 2, 3));
     }
@@ -149,7 +176,9 @@ class LostBrokerTest {
             Set<BrokerId> lost,
             boolean back) {
         return new ReassignmentRequest(
-                partitions.stream().map(partition -> partition.withoutBrokers(lost)).toList(),
+                partitions.stream()
+                        .map(partition -> partition.withoutBrokers(lost))
+                        .toList(),
                 new SourceAndDestination(sources, destinations, lost, back),
                 AssignmentDecision.NONE,
                 ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));

@@ -1,9 +1,9 @@
 package io.convoy.kafka.reassignment;
 
 import io.convoy.kafka.model.Assignment;
+import io.convoy.kafka.model.AssignmentMetrics;
 import io.convoy.kafka.model.BenchmarkCluster;
 import io.convoy.kafka.model.KafkaAssignmentGenerator;
-import io.convoy.kafka.model.AssignmentMetrics;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.placement.AssignmentDecision;
 import java.lang.management.ManagementFactory;
@@ -42,13 +42,17 @@ final class PlannerComparison {
         Traffic traffic = cluster.traffic();
         for (Traffic knownTraffic : List.of(Traffic.UNKNOWN, traffic)) {
             ReassignmentRequest request = cluster.request(knownTraffic);
-            ReassignmentPlan plan = measureAndPrint(knownTraffic.writeRates().size() + " rates known", () -> ReassignmentFixtures.plan(request));
-            AssignmentMetrics convoyMetrics = new AssignmentMetrics(cluster, plan.decision().to());
+            ReassignmentPlan plan = measureAndPrint(
+                    knownTraffic.writeRates().size() + " rates known", () -> ReassignmentFixtures.plan(request));
+            AssignmentMetrics convoyMetrics =
+                    new AssignmentMetrics(cluster, plan.decision().to());
             System.out.printf(
                     "  farthest from the mean: bytes %.2f %%, leaders' bytes in %.2f %%, out %.2f %%%n",
                     convoyMetrics.bytesDeviation(),
-                    convoyMetrics.maxDeviationPercent((state, position) -> position == 0 ? traffic.bytesIn(state.id()) : 0),
-                    convoyMetrics.maxDeviationPercent((state, position) -> position == 0 ? traffic.bytesOut(state.id(), 3) : 0));
+                    convoyMetrics.maxDeviationPercent(
+                            (state, position) -> position == 0 ? traffic.bytesIn(state.id()) : 0),
+                    convoyMetrics.maxDeviationPercent(
+                            (state, position) -> position == 0 ? traffic.bytesOut(state.id(), 3) : 0));
         }
     }
 
@@ -60,8 +64,10 @@ final class PlannerComparison {
         measureAndPrint("Convoy, the same move again", () -> ReassignmentFixtures.plan(followUpRequest));
         Map<?, ?> kafkaProposal = measureAndPrint("Kafka", kafka.prepareCall(cluster));
 
-        AssignmentMetrics convoyMetrics = new AssignmentMetrics(cluster, plan.decision().to());
-        AssignmentMetrics kafkaMetrics = new AssignmentMetrics(cluster, KafkaAssignmentGenerator.toAssignment(kafkaProposal));
+        AssignmentMetrics convoyMetrics =
+                new AssignmentMetrics(cluster, plan.decision().to());
+        AssignmentMetrics kafkaMetrics =
+                new AssignmentMetrics(cluster, KafkaAssignmentGenerator.toAssignment(kafkaProposal));
         printBytes(plan.forecast(), convoyMetrics, kafkaMetrics);
         printEvenness("Convoy", convoyMetrics);
         printEvenness("Kafka", kafkaMetrics);
@@ -89,7 +95,8 @@ final class PlannerComparison {
         return Duration.ofNanos(threads.getCurrentThreadCpuTime() - start).toMillis();
     }
 
-    private static void printBytes(CopyForecast forecast, AssignmentMetrics convoyMetrics, AssignmentMetrics kafkaMetrics) {
+    private static void printBytes(
+            CopyForecast forecast, AssignmentMetrics convoyMetrics, AssignmentMetrics kafkaMetrics) {
         System.out.printf(
                 "  bytes copied   Convoy ÷ least possible %.3f, Convoy ÷ Kafka %.3f; over the link Convoy ÷ Kafka %.3f%n",
                 ratio(convoyMetrics.bytesCopied(), convoyMetrics.minBytesCopied()),

@@ -39,11 +39,16 @@ public final class ReassignmentFixtures {
 
     public static ReassignmentRequest initialRequest(List<PartitionState> partitions, SourceAndDestination sides) {
         return new ReassignmentRequest(
-                partitions, sides, AssignmentDecision.NONE, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
+                partitions,
+                sides,
+                AssignmentDecision.NONE,
+                ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE));
     }
 
-    static ReassignmentRequest followUpRequest(ReassignmentRequest initialRequest, ReassignmentPlan plan, KafkaModel kafka) {
-        return new ReassignmentRequest(kafka.partitions(), initialRequest.sides(), plan.decision(), initialRequest.options());
+    static ReassignmentRequest followUpRequest(
+            ReassignmentRequest initialRequest, ReassignmentPlan plan, KafkaModel kafka) {
+        return new ReassignmentRequest(
+                kafka.partitions(), initialRequest.sides(), plan.decision(), initialRequest.options());
     }
 
     static ReassignmentRequest withOptions(ReassignmentRequest request, ReassignmentOptions options) {

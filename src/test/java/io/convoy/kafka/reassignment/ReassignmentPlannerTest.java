@@ -1,11 +1,11 @@
 package io.convoy.kafka.reassignment;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,16 +42,18 @@ class ReassignmentPlannerTest {
         List<BrokerId> target = plan.decision().to().findReplicas(ORDERS).orElseThrow();
         assertThat(asked(ONE, plan))
                 .containsExactly(
-                        new ReassignmentOperation.Add(only(brokerIds(target.get(0).value(), 1, 2, 3))),
+                        new ReassignmentOperation.Add(
+                                only(brokerIds(target.get(0).value(), 1, 2, 3))),
                         new ReassignmentOperation.Elect(Map.of(ORDERS, target.get(0))),
                         new ReassignmentOperation.Finish(only(target)));
-        assertThat(plan.forecast()).isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("1GiB"), size("2GiB")));
+        assertThat(plan.forecast())
+                .isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("1GiB"), size("2GiB")));
     }
 
     @Test
     void everyReplicaAcrossIsThereBeforeTheLeaderMoves() {
-        ReassignmentPlan plan =
-                plan(ReassignmentFixtures.withOptions(initialRequest(ONE, SIDES), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.EVERY_REPLICA)));
+        ReassignmentPlan plan = plan(ReassignmentFixtures.withOptions(
+                initialRequest(ONE, SIDES), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.EVERY_REPLICA)));
 
         List<BrokerId> target = plan.decision().to().findReplicas(ORDERS).orElseThrow();
         assertThat(asked(ONE, plan))
@@ -60,13 +62,14 @@ class ReassignmentPlannerTest {
                                 .toList())),
                         new ReassignmentOperation.Elect(Map.of(ORDERS, target.get(0))),
                         new ReassignmentOperation.Finish(only(target)));
-        assertThat(plan.forecast()).isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("3GiB"), size("0B")));
+        assertThat(plan.forecast())
+                .isEqualTo(new CopyForecast(size("1GiB"), 3, size("3GiB"), size("3GiB"), size("0B")));
     }
 
     @Test
     void eachReplicaIsReplacedInItsOwnRack() {
-        SourceAndDestination sides =
-                new SourceAndDestination(brokersInRacks(1, "a", "b", "c"), brokersInRacks(11, "a", "b", "c", "a", "b", "c"));
+        SourceAndDestination sides = new SourceAndDestination(
+                brokersInRacks(1, "a", "b", "c"), brokersInRacks(11, "a", "b", "c", "a", "b", "c"));
         List<PartitionState> partitions = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             partitions.add(healthyPartition("pairs", i, "1GiB", 1 + i % 3, 1 + (i + 1) % 3));
@@ -123,8 +126,8 @@ class ReassignmentPlannerTest {
         List<PartitionState> now = new ArrayList<>(ONE);
         now.add(healthyPartition("new", 0, "1GiB", 3, 1));
 
-        ReassignmentPlan later =
-                plan(new ReassignmentRequest(now, SIDES, plan.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
+        ReassignmentPlan later = plan(new ReassignmentRequest(
+                now, SIDES, plan.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         assertThat(later.decision().to().findReplicas(ORDERS))
                 .isEqualTo(plan.decision().to().findReplicas(ORDERS));
@@ -138,7 +141,8 @@ class ReassignmentPlannerTest {
         ReassignmentPlan plan = plan(request);
         KafkaModel kafka = new KafkaModel(ONE, SIDES, state -> {});
         kafka.execute(ModelReassignment.firstOperations(plan));
-        int lost = plan.decision().to().findReplicas(ORDERS).orElseThrow().get(0).value();
+        int lost =
+                plan.decision().to().findReplicas(ORDERS).orElseThrow().get(0).value();
         List<Broker> sources = new ArrayList<>(SIDES.sources());
         List<Broker> destinations = new ArrayList<>(brokersInRacks(21, "a", "b", "c"));
         SIDES.destinations().forEach(broker -> (broker.id().value() == lost ? sources : destinations).add(broker));
@@ -169,7 +173,8 @@ class ReassignmentPlannerTest {
             scheduler.updateStates(kafka.partitions());
         }
 
-        ReassignmentPlan undo = plan(ReassignmentFixtures.followUpRequest(request, plan, kafka).reversed());
+        ReassignmentPlan undo =
+                plan(ReassignmentFixtures.followUpRequest(request, plan, kafka).reversed());
 
         assertThat(undo.forecast().replicas()).isZero();
         assertThat(undo.isComplete()).isFalse();
@@ -177,12 +182,12 @@ class ReassignmentPlannerTest {
 
     @Test
     void replicasThatSomebodyHasAddedSinceAPartitionArrivedStay() {
-        AssignmentDecision decision =
-                plan(initialRequest(healthyTopic("orders", 1, "1GiB", 1, 2), SIDES)).decision();
+        AssignmentDecision decision = plan(initialRequest(healthyTopic("orders", 1, "1GiB", 1, 2), SIDES))
+                .decision();
         List<PartitionState> grown = healthyTopic("orders", 1, "1GiB", 11, 12, 13);
 
-        ReassignmentPlan later =
-                plan(new ReassignmentRequest(grown, SIDES, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
+        ReassignmentPlan later = plan(new ReassignmentRequest(
+                grown, SIDES, decision, ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         assertThat(later.isComplete()).isTrue();
     }

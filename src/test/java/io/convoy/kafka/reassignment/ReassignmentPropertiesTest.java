@@ -13,8 +13,8 @@ import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.RandomClusterGenerator;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.placement.AssignmentDecision;
-import io.convoy.kafka.placement.PlacementBalance;
 import io.convoy.kafka.placement.Deviation;
+import io.convoy.kafka.placement.PlacementBalance;
 import io.convoy.kafka.placement.SourceAndDestination;
 import io.convoy.kafka.reassignment.ReassignmentScheduler.Limits;
 import java.util.ArrayList;
@@ -64,7 +64,8 @@ class ReassignmentPropertiesTest {
         Set<BrokerId> destinations = request.sides().destinationIds();
         int available = racks(destinations, request.sides());
         for (PartitionState state : request.partitions()) {
-            List<BrokerId> target = plan.decision().to().findReplicas(state.id()).orElseThrow();
+            List<BrokerId> target =
+                    plan.decision().to().findReplicas(state.id()).orElseThrow();
             List<BrokerId> kept = state.replicas().assigned().stream()
                     .filter(destinations::contains)
                     .toList();
@@ -91,7 +92,8 @@ class ReassignmentPropertiesTest {
                 .isEqualTo((int) state.replicas().assigned().stream()
                         .filter(sources::contains)
                         .count()));
-        assertThat(kafka.bytesAcrossLink()).isEqualTo(plan.forecast().crossSiteBytes().bytes());
+        assertThat(kafka.bytesAcrossLink())
+                .isEqualTo(plan.forecast().crossSiteBytes().bytes());
         assertThat(kafka.bytesInsideDestination())
                 .isEqualTo(plan.forecast().localBytes().bytes());
         assertThat(plan.forecast().ratioToMinimum()).isEqualTo(1);
@@ -104,7 +106,10 @@ class ReassignmentPropertiesTest {
         Set<BrokerId> destinations = request.sides().destinationIds();
 
         ReassignmentPlan plan = plan(new ReassignmentRequest(
-                request.partitions(), request.sides(), request.decision(), ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
+                request.partitions(),
+                request.sides(),
+                request.decision(),
+                ReassignmentOptions.withoutPriorityTopic(CrossSiteCopyMode.ONCE)));
 
         long least = request.partitions().stream()
                 .filter(state -> state.replicas().inSync().stream().noneMatch(destinations::contains))
@@ -143,8 +148,11 @@ class ReassignmentPropertiesTest {
 
         assertArrived(kafka, plan.decision().to());
         request.partitions().forEach(state -> assertThat(kafka.copyCount(state.id()))
-                .isLessThanOrEqualTo(
-                        plan.decision().to().findReplicas(state.id()).orElseThrow().size()));
+                .isLessThanOrEqualTo(plan.decision()
+                        .to()
+                        .findReplicas(state.id())
+                        .orElseThrow()
+                        .size()));
     }
 
     @ParameterizedTest
@@ -201,7 +209,8 @@ class ReassignmentPropertiesTest {
     @ParameterizedTest
     @MethodSource("clusters")
     void whatIsNotEvenIsExplained(long seed) {
-        PlacementBalance balance = plan(RandomClusterGenerator.partlyMovedRequest(seed)).balance();
+        PlacementBalance balance =
+                plan(RandomClusterGenerator.partlyMovedRequest(seed)).balance();
 
         for (Deviation deviation : List.of(balance.bytes(), balance.replicas(), balance.leaders())) {
             assertThat(deviation.explanation().isPresent()).isEqualTo(deviation.percent() > Deviation.TARGET_PERCENT);

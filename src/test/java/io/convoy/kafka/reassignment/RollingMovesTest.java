@@ -1,10 +1,10 @@
 package io.convoy.kafka.reassignment;
 
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokersInRacks;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyTopic;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.initialRequest;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.BrokerId;
@@ -75,7 +75,8 @@ class RollingMovesTest {
     void aPartitionGoesThroughItsPhasesWhileOthersHaveNotBegun() {
         List<PartitionState> partitions = healthyTopic("orders", 12, "1GiB", 1, 2, 3);
         KafkaModel kafka = model(partitions);
-        ModelReassignment move = new ModelReassignment(plan(initialRequest(partitions, SIDES)), kafka, new Limits(1, 1));
+        ModelReassignment move =
+                new ModelReassignment(plan(initialRequest(partitions, SIDES)), kafka, new Limits(1, 1));
 
         List<List<Phase>> looks = new ArrayList<>();
         for (int look = 0; look < 4; look++) {
@@ -95,7 +96,8 @@ class RollingMovesTest {
         List<PartitionState> partitions = healthyTopic("orders", 5, "1GiB", 1, 2, 3);
         partitions.addAll(healthyTopic("__consumer_offsets", 3, "9GiB", 1, 2, 3));
 
-        List<ReassignmentOperation> asked = ModelReassignment.execute(plan(initialRequest(partitions, SIDES)), model(partitions));
+        List<ReassignmentOperation> asked =
+                ModelReassignment.execute(plan(initialRequest(partitions, SIDES)), model(partitions));
 
         List<Set<PartitionId>> added = asked.stream()
                 .filter(move -> move.phase() == Phase.ADD)
@@ -111,7 +113,8 @@ class RollingMovesTest {
     void atOneLookFewLeadersOfABrokerChange() {
         List<PartitionState> partitions = healthyTopic("orders", 9, "1GiB", 1, 2, 3);
 
-        List<ReassignmentOperation> asked = ModelReassignment.execute(plan(initialRequest(partitions, SIDES)), model(partitions));
+        List<ReassignmentOperation> asked =
+                ModelReassignment.execute(plan(initialRequest(partitions, SIDES)), model(partitions));
 
         assertThat(asked.stream().filter(move -> move.phase() == Phase.ELECT))
                 .hasSize(9)

@@ -59,7 +59,8 @@ public final class SimulatedCluster {
             List<PartitionId> changedPartitions = new ArrayList<>();
             scheduler.nextOperations(limits).forEach(operation -> changedPartitions.addAll(beginOperation(operation)));
             changedPartitions.addAll(copyFor(pollInterval));
-            scheduler.updateStates(changedPartitions.stream().distinct().map(kafka::partition).toList());
+            scheduler.updateStates(
+                    changedPartitions.stream().distinct().map(kafka::partition).toList());
             polls++;
         }
         return pollInterval.multipliedBy(polls);
@@ -98,7 +99,8 @@ public final class SimulatedCluster {
         });
         for (ReplicaCopy copy : activeCopies) {
             long rate = sources.contains(copy.from) ? rates.crossSiteRate() : rates.localRate();
-            int concurrentCopies = Math.max(copiesBySender.getOrDefault(copy.from, 1), copiesByReceiver.getOrDefault(receiverKey(copy), 1));
+            int concurrentCopies = Math.max(
+                    copiesBySender.getOrDefault(copy.from, 1), copiesByReceiver.getOrDefault(receiverKey(copy), 1));
             copy.remainingBytes -= (double) rate * duration.toMillis() / 1000 / concurrentCopies;
         }
         List<PartitionId> completedPartitions = copies.entrySet().stream()

@@ -13,11 +13,11 @@ import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.clients.BrokerLatencyReadings;
 import io.convoy.kafka.clients.BrokerMetricsReader;
 import io.convoy.kafka.clients.ClientMetricsQuota;
 import io.convoy.kafka.clients.ClientSurvey;
 import io.convoy.kafka.clients.NameClientsHandler;
-import io.convoy.kafka.clients.BrokerLatencyReadings;
 import io.convoy.kafka.cutover.LeaveClientsHandler;
 import io.convoy.kafka.cutover.ReturnedClientsGuard;
 import io.convoy.kafka.twoclusters.LabSteps;
@@ -84,14 +84,20 @@ final class ClientScenarios implements AutoCloseable {
         LeaveClientsHandler handler = new LeaveClientsHandler(rig.connections(), metricsReader);
         Outcome pendingOutcome;
         try (OldClients clients = OldClients.startConsumer(OLD_SERVERS, KafkaWitness.TOPIC)) {
-            rig.pollUntil(handler, step, reportsProgress("consumer forgotten of group reports at 127.0.0.1, running since before"));
+            rig.pollUntil(
+                    handler,
+                    step,
+                    reportsProgress("consumer forgotten of group reports at 127.0.0.1, running since before"));
             moveOtherClients.run();
             clients.rejoin();
             OldClients.produceRecord(OLD_SERVERS, "load-1");
             rig.continueUntil(
-                    handler, step, reportsProgress("forgotten of group reports at 127.0.0.1 has restarted, or has only rejoined"));
+                    handler,
+                    step,
+                    reportsProgress("forgotten of group reports at 127.0.0.1 has restarted, or has only rejoined"));
 
-            pendingOutcome = rig.continueUntil(handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
+            pendingOutcome = rig.continueUntil(
+                    handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
         }
 
         assertThat(listObjectionNames(pendingOutcome))
@@ -121,7 +127,9 @@ final class ClientScenarios implements AutoCloseable {
 
         Outcome firstOutcome = rig.pollUntil(guardedHandler, step, outcome -> true);
 
-        assertThat(listObjectionNames(firstOutcome)).contains("client:nightly-export").doesNotContain("client:unconfigured");
+        assertThat(listObjectionNames(firstOutcome))
+                .contains("client:nightly-export")
+                .doesNotContain("client:unconfigured");
 
         setUserQuota(1_000_000.0);
         rig.continueUntil(guardedHandler, step, outcome -> {
@@ -135,11 +143,12 @@ final class ClientScenarios implements AutoCloseable {
     }
 
     void assertQuotaIsRemoved() {
-        rig.completeStep(new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
+        rig.completeStep(
+                new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
         // The broker that answers may not have received the change yet.
-        await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(rig.connections().getCluster(rig.cluster()).withAdmin(ClientMetricsQuota::new))
-                        .hasToString("request_percentage=none for convoy"));
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
+                        rig.connections().getCluster(rig.cluster()).withAdmin(ClientMetricsQuota::new))
+                .hasToString("request_percentage=none for convoy"));
     }
 
     private void setUserQuota(@Nullable Double limit) throws Exception {

@@ -10,12 +10,12 @@ import io.convoy.kafka.brokers.LeaveBrokersHandler;
 import io.convoy.kafka.brokers.MoveControllersHandler;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.ExternalReassigner;
+import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.KafkaLayout.Brokers;
@@ -103,8 +103,11 @@ class DedicatedControllersIT {
     @Order(1)
     void newNodesGetNumbersThatNobodyHasAndJoin() {
         assertThat(steps.plan().isBlocked()).as("%s", steps.plan().findings()).isFalse();
-        assertThat(steps.findStep("share-votes", MoveControllers.class).voters()).containsExactly(1, 2, 3, 17, 18, 19);
-        rig.completeStep(new CheckPartitionsHandler(rig.connections()), steps.findStep("check-partitions", CheckPartitions.class));
+        assertThat(steps.findStep("share-votes", MoveControllers.class).voters())
+                .containsExactly(1, 2, 3, 17, 18, 19);
+        rig.completeStep(
+                new CheckPartitionsHandler(rig.connections()),
+                steps.findStep("check-partitions", CheckPartitions.class));
 
         steps.provisionNodes("provision-controllers-dc_new");
         steps.provisionNodes("provision-dc_new");
@@ -139,9 +142,11 @@ class DedicatedControllersIT {
         witness.beginPhase("there for good");
         source.requireNode("dc-old-3").kill();
 
-        List<String> evidence =
-                rig.completeStep(rig.newReassignmentHandler(Duration.ofSeconds(5)), steps.findStep("move-partitions", MovePartitions.class));
-        rig.completeStep(new MoveControllersHandler(rig.connections()), steps.findStep("share-votes", MoveControllers.class));
+        List<String> evidence = rig.completeStep(
+                rig.newReassignmentHandler(Duration.ofSeconds(5)),
+                steps.findStep("move-partitions", MovePartitions.class));
+        rig.completeStep(
+                new MoveControllersHandler(rig.connections()), steps.findStep("share-votes", MoveControllers.class));
 
         assertThat(evidence)
                 .contains("Brokers [13] are down, and the move ended without them")
@@ -153,12 +158,14 @@ class DedicatedControllersIT {
     @Order(4)
     void aTopicThatSomebodyPutsOnOldBrokersMovesBeforeAnyOfThemIsDeleted() throws Exception {
         witness.cutOver(DESTINATION.bootstrapServers());
-        try (ExternalReassigner other = new ExternalReassigner(DESTINATION.bootstrapServers(), new PartitionId("load-1", 0), 11)) {
+        try (ExternalReassigner other =
+                new ExternalReassigner(DESTINATION.bootstrapServers(), new PartitionId("load-1", 0), 11)) {
             other.createTopic("late", List.of(11, 12));
         }
 
         List<String> evidence = retire("retire-dc_old");
-        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(
+                new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
 
         assertThat(evidence).containsExactly("3 of 3 nodes are gone: dc-old-1, dc-old-2, dc-old-3");
         assertThat(rig.readReplicas()).containsKey(new PartitionId("late", 0));
@@ -183,8 +190,8 @@ class DedicatedControllersIT {
     }
 
     private static List<String> retire(String word) {
-        BrokerMembership membership =
-                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
+        BrokerMembership membership = new BrokerMembership(
+                rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
         return rig.completeStep(
                 RetireHandlerFactory.create(TestLab.provisioner(), membership, run -> List.of()),
                 steps.findStep(word, RetireNodes.class));

@@ -25,12 +25,14 @@ class LinkSpeedTest {
         assertThat(far.brokerSettings())
                 .containsEntry("replica.socket.receive.buffer.bytes", "-1")
                 .containsEntry("num.replica.fetchers", "3");
-        assertThat(JoiningBrokerSettings.provisionBrokers(far.migration()).settings()).containsAllEntriesOf(far.brokerSettings());
+        assertThat(JoiningBrokerSettings.provisionBrokers(far.migration()).settings())
+                .containsAllEntriesOf(far.brokerSettings());
     }
 
     @Test
     void whereTheyLeaveTheirBuffersToTheSystemOrAreNearNothingIsSaid() {
-        LinkThroughput tuned = new LinkThroughput(apart(Duration.ofMillis(50), Map.of("socket.send.buffer.bytes", "-1")));
+        LinkThroughput tuned =
+                new LinkThroughput(apart(Duration.ofMillis(50), Map.of("socket.send.buffer.bytes", "-1")));
         LinkThroughput near = new LinkThroughput(apart(Duration.ofMillis(1), Map.of()));
 
         assertThat(tuned.checkSendBuffer(TERABYTE)).isEmpty();

@@ -16,8 +16,8 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.KafkaLayout.Brokers;
@@ -85,7 +85,8 @@ class LostBrokersIT {
     }
 
     private static KafkaRig rig() {
-        return new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLER, SOURCE.additionalDatacenter("dc_new_c", "127.23.8", 1));
+        return new KafkaRig(SOURCE, DESTINATION)
+                .withControllers(CONTROLLER, SOURCE.additionalDatacenter("dc_new_c", "127.23.8", 1));
     }
 
     @BeforeAll
@@ -138,7 +139,8 @@ class LostBrokersIT {
         rig.pollUntil(mover, CRAWL, outcome -> loadIsCopiedTo(16));
         nodes().filter(node -> node.name().equals("dc-new-3")).forEach(LabNode::kill);
 
-        assertThat(rig.continueUntil(mover, CRAWL, Outcome.Blocked.class::isInstance).toString())
+        assertThat(rig.continueUntil(mover, CRAWL, Outcome.Blocked.class::isInstance)
+                        .toString())
                 .contains("too few");
         rollBack();
         rig.completeStep(retirement(TestLab.provisioner()), steps.findUndoStep("provision-dc_new", RetireNodes.class));
@@ -151,7 +153,8 @@ class LostBrokersIT {
     @Test
     @Order(2)
     void anOldBrokerIsLostHalfWayAndEverythingReturnsToThoseThatLive() {
-        rig.pollUntil(mover, steps.findStep("move-partitions", MovePartitions.class), outcome -> somePartitionHasArrived());
+        rig.pollUntil(
+                mover, steps.findStep("move-partitions", MovePartitions.class), outcome -> somePartitionHasArrived());
         source.requireNode("dc-old-3").kill();
 
         assertThat(rollBack()).contains("Brokers [13] are down, and the move ended without them");
@@ -176,7 +179,8 @@ class LostBrokersIT {
         source.startNode(source.requireNode("dc-old-1"));
         source.startNode(source.requireNode("dc-old-2"));
         rig.completeStep(retirement(topics), retire);
-        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(
+                new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
 
         assertThat(rig.brokersWithReplicas()).isEqualTo(NEW);
         assertThat(topics.replicationFactors()).containsKeys("only-on-dc-old-2", "after-dc-old-1", "after-dc-old-3");
@@ -208,7 +212,8 @@ class LostBrokersIT {
     private StatelessHandler<RetireNodes> retirement(Provisioner provisioner) {
         return RetireHandlerFactory.create(
                 provisioner,
-                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(() -> provisioner)),
+                new BrokerMembership(
+                        rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(() -> provisioner)),
                 run -> List.of());
     }
 }

@@ -21,11 +21,13 @@ import org.apache.kafka.common.TopicPartition;
 record OffsetScenarios(KafkaRig rig, LabSteps steps) {
 
     void measureBefore() {
-        rig.completeStep(new MeasureOffsetsHandler(rig.connections()), steps.findStep("measure-before", MeasureOffsets.class));
+        rig.completeStep(
+                new MeasureOffsetsHandler(rig.connections()), steps.findStep("measure-before", MeasureOffsets.class));
     }
 
     void assertEvidenceShowsOffsetsAndDeletedRecords() throws Exception {
-        try (Admin admin = new LabKafkaClientFactory(TestKafka.DESTINATION.bootstrapServers()).createAdmin(Duration.ofMinutes(1))) {
+        try (Admin admin = new LabKafkaClientFactory(TestKafka.DESTINATION.bootstrapServers())
+                .createAdmin(Duration.ofMinutes(1))) {
             admin.deleteRecords(Map.of(new TopicPartition("load-2", 0), RecordsToDelete.beforeOffset(5)))
                     .all()
                     .get();

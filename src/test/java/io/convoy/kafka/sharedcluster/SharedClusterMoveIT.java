@@ -17,16 +17,16 @@ import io.convoy.kafka.brokers.LeaveBrokersHandler;
 import io.convoy.kafka.brokers.MoveControllersHandler;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.ExternalReassigner;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
-import io.convoy.kafka.model.ExternalReassigner;
-import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.partitions.FixedProducerLatency;
+import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TransactionReport;
 import io.convoy.lab.kafkaclients.TransactionWitness;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
@@ -105,7 +105,9 @@ class SharedClusterMoveIT {
     @Test
     @Order(2)
     void newBrokersJoin() {
-        rig.completeStep(new CheckPartitionsHandler(rig.connections()), steps.findStep("check-partitions", CheckPartitions.class));
+        rig.completeStep(
+                new CheckPartitionsHandler(rig.connections()),
+                steps.findStep("check-partitions", CheckPartitions.class));
         steps.provisionNodes("provision-dc_new");
 
         rig.completeStep(new JoinBrokersHandler(rig.connections()), steps.findStep("join-dc_new", JoinBrokers.class));
@@ -185,10 +187,15 @@ class SharedClusterMoveIT {
         witness.beginPhase("moving again");
         MovePartitions step = steps.findStep("move-partitions", MovePartitions.class);
         rig.pollUntil(
-                rig.newReassignmentHandler(new FixedProducerLatency(Duration.ofSeconds(1))), step, reportsProgress("copies 1 instead of 3 partitions"));
+                rig.newReassignmentHandler(new FixedProducerLatency(Duration.ofSeconds(1))),
+                step,
+                reportsProgress("copies 1 instead of 3 partitions"));
 
         // Another Convoy takes over, and knows of it.
-        Outcome end = rig.continueUntil(rig.newReassignmentHandler(new FixedProducerLatency(Duration.ZERO)), step, Outcome.Done.class::isInstance);
+        Outcome end = rig.continueUntil(
+                rig.newReassignmentHandler(new FixedProducerLatency(Duration.ZERO)),
+                step,
+                Outcome.Done.class::isInstance);
 
         assertThat(((Outcome.Done) end).evidence())
                 .contains(
@@ -244,12 +251,13 @@ class SharedClusterMoveIT {
     @Order(11)
     void theOldBrokersLeaveWhenLateClientsAreWaivedAndNothingOfThemIsLeft() throws Exception {
         witness.beginPhase("retirement");
-        BrokerMembership membership =
-                new BrokerMembership(rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
+        BrokerMembership membership = new BrokerMembership(
+                rig.connections(), rig.newReassignmentHandler(), new ProvisionerSelector(TestLab::provisioner));
         clients.assertBrokersStopOnlyAfterLateClientsAreWaived(
                 RetireHandlerFactory.create(TestLab.provisioner(), membership, run -> changes("retire-dc_old")));
 
-        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(
+                new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
         clients.assertQuotaIsRemoved();
 
         KafkaView view = rig.readView();

@@ -8,8 +8,8 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.Traffic;
-import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
@@ -91,7 +91,8 @@ class SharedClusterPlanTest {
         assertBlocked(PaymentsClusterFixture.inZooKeeper(), "ZooKeeper");
         assertBlocked(
                 PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(
-                        PaymentsClusterFixture.brokers().subList(0, 2), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))),
+                        PaymentsClusterFixture.brokers().subList(0, 2),
+                        List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))),
                 "neither source nor destination");
     }
 
@@ -99,7 +100,8 @@ class SharedClusterPlanTest {
     void aSketchSaysThatItIsOneWhyAndNamesNoBrokersThatNobodyHasSeen() {
         ChangePlan sketch = SharedClusterPlanBuilder.build(
                 "demo-kafka",
-                SharedClusterMigration.fromInventory(PaymentsClusterFixture.cluster(), Optional.of("Kafka gave no answer")));
+                SharedClusterMigration.fromInventory(
+                        PaymentsClusterFixture.cluster(), Optional.of("Kafka gave no answer")));
 
         assertThat(PlanMarkdown.render(sketch))
                 .contains(
@@ -115,7 +117,8 @@ class SharedClusterPlanTest {
         long rate = PaymentsClusterFixture.healthy().throttle().orElseThrow();
 
         assertBlocked(PaymentsClusterFixture.withTraffic(new Traffic(Map.of(busy, rate))), "never end: payments-1");
-        assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withTraffic(new Traffic(Map.of(busy, rate - 1))))
+        assertThat(SharedClusterPlanBuilder.build(
+                                "demo-kafka", PaymentsClusterFixture.withTraffic(new Traffic(Map.of(busy, rate - 1))))
                         .isBlocked())
                 .isFalse();
     }
@@ -123,7 +126,8 @@ class SharedClusterPlanTest {
     @Test
     void aCanaryNeedsATopicAndThePlanSaysWhatIsWrittenThere() {
         assertBlocked(
-                PaymentsClusterFixture.withCanary("nowhere"), "Topic nowhere, named in target.canaryTopic, does not exist.");
+                PaymentsClusterFixture.withCanary("nowhere"),
+                "Topic nowhere, named in target.canaryTopic, does not exist.");
 
         assertThat(SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withCanary("payments"))
                         .findings())
@@ -137,10 +141,12 @@ class SharedClusterPlanTest {
 
     @Test
     void whatProducersHaveToExpectDependsOnTheSettingsOfTheOldBrokers() {
-        assertThat(aboutProducers(PaymentsClusterFixture.healthy())).singleElement().satisfies(finding -> {
-            assertThat(finding.message()).contains("replica.fetch.backoff.ms=1000", "seconds at most");
-            assertThat(finding.remedy()).contains("replica.fetch.backoff.ms=50");
-        });
+        assertThat(aboutProducers(PaymentsClusterFixture.healthy()))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.message()).contains("replica.fetch.backoff.ms=1000", "seconds at most");
+                    assertThat(finding.remedy()).contains("replica.fetch.backoff.ms=50");
+                });
         assertThat(aboutProducers(PaymentsClusterFixture.withBrokerSettings(
                         Map.of("replica.fetch.backoff.ms", "50", "replica.fetch.wait.max.ms", "100"))))
                 .isEmpty();
@@ -157,7 +163,9 @@ class SharedClusterPlanTest {
     }
 
     private static List<Finding> aboutLeaders(Map<String, String> settings) {
-        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withBrokerSettings(settings)).findings().stream()
+        return SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withBrokerSettings(settings))
+                .findings()
+                .stream()
                 .filter(finding -> finding.subject().equals("leaders"))
                 .toList();
     }
@@ -180,7 +188,8 @@ class SharedClusterPlanTest {
 
     @Test
     void controllersThatAreNoBrokersAreReplacedByNodesOfTheirOwn() {
-        ChangePlan plan = SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withDedicatedControllers());
+        ChangePlan plan =
+                SharedClusterPlanBuilder.build("demo-kafka", PaymentsClusterFixture.withDedicatedControllers());
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
@@ -214,7 +223,8 @@ class SharedClusterPlanTest {
 
         ChangePlan plan = SharedClusterPlanBuilder.build(
                 "demo-kafka",
-                PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(rackless, List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))));
+                PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(
+                        rackless, List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))));
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps()).extracting(PlannedStep::apply).anySatisfy(step -> assertThat(step)
@@ -224,11 +234,14 @@ class SharedClusterPlanTest {
 
     @Test
     void racksOnSomeBrokersOnlyAndBrokersThatAreDownAreFoundWhilePlanning() {
-        List<LiveBroker> mixed = new ArrayList<>(PaymentsClusterFixture.brokers().subList(0, 2));
+        List<LiveBroker> mixed =
+                new ArrayList<>(PaymentsClusterFixture.brokers().subList(0, 2));
         mixed.add(new LiveBroker(new BrokerId(3), "127.21.1.3", 9092, Optional.empty()));
         PartitionState partition = PaymentsClusterFixture.partition(0, 1, 2, 3);
 
-        assertBlocked(PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(mixed, List.of(partition))), "others have none: 3");
+        assertBlocked(
+                PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(mixed, List.of(partition))),
+                "others have none: 3");
         assertBlocked(
                 PaymentsClusterFixture.withView(PaymentsClusterFixture.viewOf(mixed.subList(0, 2), List.of(partition))),
                 "Brokers of dc_old that are down: dc-old-3");

@@ -82,8 +82,10 @@ final class TopicCreatingProvisioner implements Provisioner, AutoCloseable {
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        createTopicOnce("only-on-" + order.node(), Integer.valueOf(order.settings().getOrDefault(NodeOrder.NODE_ID_KEY, "")));
-        return await().atMost(TIMEOUT).until(() -> labProvisioner.stop(order), ProvisionState.Stopped.class::isInstance);
+        createTopicOnce(
+                "only-on-" + order.node(), Integer.valueOf(order.settings().getOrDefault(NodeOrder.NODE_ID_KEY, "")));
+        return await().atMost(TIMEOUT)
+                .until(() -> labProvisioner.stop(order), ProvisionState.Stopped.class::isInstance);
     }
 
     @Override

@@ -15,16 +15,16 @@ import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.EnsembleView;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
-import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.MigrationBlocker;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PaymentsClusterFixture;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.model.ZooKeeperServerState;
 import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
-import io.convoy.kafka.model.Traffic;
-import io.convoy.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.kafka.zookeeper.PromotionAssessment;
-import io.convoy.plan.form.PlanSerializer;
+import io.convoy.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.plan.form.PlanMarkdown;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
@@ -166,7 +166,8 @@ public class ZooKeeperPlanTest {
                 List.of("/views"),
                 Map.of());
 
-        assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), zooKeeper)).isEmpty();
+        assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), zooKeeper))
+                .isEmpty();
         assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), guarded))
                 .singleElement()
                 .matches(finding -> finding.message().contains("/views") && finding.severity() == Severity.BLOCKER);
@@ -179,7 +180,8 @@ public class ZooKeeperPlanTest {
 
     @Test
     void anEnsembleThatMayBeReconfiguredHandsItsVotesOverAndNothingIsForkedOrDeleted() {
-        PromotionAssessment possible = new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
+        PromotionAssessment possible =
+                new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
         ChangePlan plan = SharedClusterPlanBuilder.build("demo", alone(possible));
 
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
@@ -202,7 +204,9 @@ public class ZooKeeperPlanTest {
     @Test
     void aForkThatCouldHaveBeenAHandingOverSaysWhyItIsNoneAndWhatWouldMakeItOne() {
         ChangePlan plan = SharedClusterPlanBuilder.build(
-                "demo", alone(new PromotionAssessment(List.of(), List.of(new MigrationBlocker("Nobody may", "Let somebody.")))));
+                "demo",
+                alone(new PromotionAssessment(
+                        List.of(), List.of(new MigrationBlocker("Nobody may", "Let somebody.")))));
 
         assertThat(step(plan, "fork-metadata").why()).contains("Nobody may");
         assertThat(plan.findings()).anySatisfy(finding -> {
@@ -305,7 +309,8 @@ public class ZooKeeperPlanTest {
         KafkaCluster clicks = clicks();
         Endpoint server = clicks.metadata().orElseThrow().servers().get(0);
         EnsembleView seen = new EnsembleView(
-                EnsembleConfig.parse(ONE_VOTER), List.of(new ZooKeeperServerState(server, condition, Optional.of("3.8.4"))));
+                EnsembleConfig.parse(ONE_VOTER),
+                List.of(new ZooKeeperServerState(server, condition, Optional.of("3.8.4"))));
         return new SharedClusterMigration(
                 MigrationNodes.of(clicks),
                 Optional.of(new KafkaView("cluster", brokers(), List.of(PaymentsClusterFixture.partition(0, 1, 2, 3)))),

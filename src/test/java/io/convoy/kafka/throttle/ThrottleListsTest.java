@@ -1,7 +1,7 @@
 package io.convoy.kafka.throttle;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.Assignment;

@@ -56,7 +56,8 @@ class ThrottleRateTest {
         for (int beat = 0; beat < 100; beat++) {
             ThrottleRate next = rate.adaptTo(List.of(CopyCondition.values()).get(random.nextInt(3)));
             assertThat(next.current()).isBetween(planned / 16, planned * 2);
-            assertThat(next.current() == rate.current() || Math.abs(next.current() - rate.current()) * 10 >= rate.current())
+            assertThat(next.current() == rate.current()
+                            || Math.abs(next.current() - rate.current()) * 10 >= rate.current())
                     .as("%s after %s is worth it", next, rate)
                     .isTrue();
             rate = next;

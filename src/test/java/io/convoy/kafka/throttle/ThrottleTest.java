@@ -1,8 +1,8 @@
 package io.convoy.kafka.throttle;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIdSet;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.withReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +26,8 @@ class ThrottleTest {
 
     private static final RunId RUN = new RunId(new UUID(1, 2));
     private static final ThrottleSetting ORDERS = ThrottleSetting.ofTopic("orders", ThrottleSetting.LEADER_REPLICAS);
-    private static final ThrottleSetting ORDERS_IN = ThrottleSetting.ofTopic("orders", ThrottleSetting.FOLLOWER_REPLICAS);
+    private static final ThrottleSetting ORDERS_IN =
+            ThrottleSetting.ofTopic("orders", ThrottleSetting.FOLLOWER_REPLICAS);
     private static final ThrottleSetting ONE = ThrottleSetting.ofBroker(new BrokerId(1), ThrottleSetting.LEADER_RATE);
     private static final ThrottleSetting FOUR =
             ThrottleSetting.ofBroker(new BrokerId(4), ThrottleSetting.FOLLOWER_RATE);
@@ -90,12 +91,16 @@ class ThrottleTest {
         assertThat(throttle.appliesTo(copied("orders", 1, 4))).isTrue();
         assertThat(throttle.appliesTo(copied("orders", 11, 4))).isFalse();
         assertThat(throttle.appliesTo(copied("clicks", 1, 4))).isFalse();
-        assertThat(throttle.appliesTo(healthyPartition("orders", 1, "1GiB", 1, 4))).isFalse();
+        assertThat(throttle.appliesTo(healthyPartition("orders", 1, "1GiB", 1, 4)))
+                .isFalse();
     }
 
     private static PartitionState copied(String topic, int partition, int to) {
         PartitionState healthy = healthyPartition(topic, partition, "1GiB", 1, to);
-        return withReplicas(healthy, new Replicas(brokerIds(to, 1), Optional.of(new BrokerId(1)), brokerIdSet(1), brokerIdSet(to), Set.of()));
+        return withReplicas(
+                healthy,
+                new Replicas(
+                        brokerIds(to, 1), Optional.of(new BrokerId(1)), brokerIdSet(1), brokerIdSet(to), Set.of()));
     }
 
     @Test
@@ -115,7 +120,8 @@ class ThrottleTest {
         Optional<Throttle> onRecord = Optional.empty();
         for (int batch = 0; batch < 4; batch++) {
             ThrottleSettings now = seen;
-            ThrottleSettings others = onRecord.map(held -> held.subtractFrom(now)).orElse(now);
+            ThrottleSettings others =
+                    onRecord.map(held -> held.subtractFrom(now)).orElse(now);
             Throttle next = Throttle.of(RUN, 1 + random.nextInt(1_000), lists(random), others);
             Throttle intent = onRecord.map(next::merge).orElse(next);
             Map<ThrottleSetting, Optional<String>> changes = seen.changesTo(next.applyTo(others));

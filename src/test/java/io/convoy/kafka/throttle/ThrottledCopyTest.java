@@ -1,7 +1,7 @@
 package io.convoy.kafka.throttle;
 
-import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static io.convoy.kafka.reassignment.ReassignmentFixtures.brokerIds;
+import static io.convoy.kafka.reassignment.ReassignmentFixtures.healthyPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.RunId;
@@ -35,7 +35,8 @@ class ThrottledCopyTest {
         assertThat(copy.partitions()).extracting(PartitionState::id).containsExactly(new PartitionId("orders", 0));
         assertThat(copy.toLists().followers()).isEqualTo(Map.of("orders", List.of("0:4")));
         assertThat(copy.toLists().leaders()).isEqualTo(Map.of("orders", List.of("0:1")));
-        assertThat(copy(4, healthyPartition("orders", 0, "1GiB", 4, 1, 2)).isFinished()).isTrue();
+        assertThat(copy(4, healthyPartition("orders", 0, "1GiB", 4, 1, 2)).isFinished())
+                .isTrue();
     }
 
     @Test
@@ -46,9 +47,12 @@ class ThrottledCopyTest {
                 OTHER.size(),
                 1);
 
-        assertThat(copy(4, copied("orders", 0), OTHER).hasOtherLaggingReplicas()).isFalse();
-        assertThat(copy(4, copied("orders", 0), lagging).hasOtherLaggingReplicas()).isTrue();
-        assertThat(copy(2, copied("orders", 0), lagging).hasOtherLaggingReplicas()).isFalse();
+        assertThat(copy(4, copied("orders", 0), OTHER).hasOtherLaggingReplicas())
+                .isFalse();
+        assertThat(copy(4, copied("orders", 0), lagging).hasOtherLaggingReplicas())
+                .isTrue();
+        assertThat(copy(2, copied("orders", 0), lagging).hasOtherLaggingReplicas())
+                .isFalse();
     }
 
     private static ThrottledCopy copy(int alive, PartitionState... partitions) {
@@ -62,7 +66,11 @@ class ThrottledCopyTest {
     private static PartitionState copied(String topic, int number) {
         PartitionState before = healthyPartition(topic, number, "1GiB", 1, 2);
         Replicas copying = new Replicas(
-                brokerIds(4, 1, 2), Optional.of(new BrokerId(1)), Set.copyOf(brokerIds(1, 2)), Set.of(new BrokerId(4)), Set.of());
+                brokerIds(4, 1, 2),
+                Optional.of(new BrokerId(1)),
+                Set.copyOf(brokerIds(1, 2)),
+                Set.of(new BrokerId(4)),
+                Set.of());
         return new PartitionState(before.id(), copying, before.size(), 1);
     }
 }

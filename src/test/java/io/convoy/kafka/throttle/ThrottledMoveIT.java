@@ -17,8 +17,8 @@ import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.lab.kafkaclients.KafkaWitness;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
@@ -62,7 +62,8 @@ class ThrottledMoveIT {
     private static final MovePartitions BACK = new MovePartitions(FRESH, OLD, true, 1, Optional.of(RATE));
 
     private static final ThrottleSetting SENDING = ThrottleSetting.ofTopic("load-1", ThrottleSetting.LEADER_REPLICAS);
-    private static final ThrottleSetting RECEIVING = ThrottleSetting.ofTopic("load-1", ThrottleSetting.FOLLOWER_REPLICAS);
+    private static final ThrottleSetting RECEIVING =
+            ThrottleSetting.ofTopic("load-1", ThrottleSetting.FOLLOWER_REPLICAS);
 
     /** What the cluster's owner has set, which is nobody else's business. */
     private static final Map<ThrottleSetting, Optional<String>> OWNERS = Map.of(
@@ -187,7 +188,8 @@ class ThrottledMoveIT {
         source.nodes().get(lost - 1).kill();
 
         Outcome outcome = rig.pollUntil(mover, THERE, told -> detail(told).contains("below min.insync.replicas"));
-        rig.pollUntil(mover, THERE, told -> reassigned().isEmpty() && !detail(told).contains("throttle"));
+        rig.pollUntil(
+                mover, THERE, told -> reassigned().isEmpty() && !detail(told).contains("throttle"));
         Map<PartitionId, List<BrokerId>> before = assignment();
         await().during(Duration.ofSeconds(3)).atMost(Duration.ofMinutes(3)).until(() -> {
             rig.pollUntil(mover, THERE, told -> detail(told).contains("below min.insync.replicas"));
@@ -221,7 +223,8 @@ class ThrottledMoveIT {
     @Order(5)
     void aThrottleWhoseRunIsGoneIsRemovedInMidCopy() {
         witness.beginPhase("moving back");
-        rig.pollUntil(rig.newReassignmentHandler(), BACK, outcome -> !reassigned().isEmpty());
+        rig.pollUntil(
+                rig.newReassignmentHandler(), BACK, outcome -> !reassigned().isEmpty());
         assertThat(standing()).isNotEqualTo(OWNERS);
 
         // As the monitor does: what is read back too early from a broker that lags behind is looked at again.
@@ -342,8 +345,9 @@ class ThrottledMoveIT {
             all.add(ThrottleSetting.ofTopic(partition.id().topic(), ThrottleSetting.LEADER_REPLICAS));
             all.add(ThrottleSetting.ofTopic(partition.id().topic(), ThrottleSetting.FOLLOWER_REPLICAS));
         });
-        Map<ThrottleSetting, Optional<String>> standing = new TreeMap<>(
-                live().withAdmin(ThrottleConfigAdmin::new).readSettings(all, view).values());
+        Map<ThrottleSetting, Optional<String>> standing = new TreeMap<>(live().withAdmin(ThrottleConfigAdmin::new)
+                .readSettings(all, view)
+                .values());
         standing.values().removeIf(Optional::isEmpty);
         return standing;
     }

@@ -60,7 +60,8 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
 
     /** Returns the losses that an operator would have to accept now to roll back a MirrorMaker migration. */
     List<String> listLossesOfMirrorRollback() {
-        return createProbe(new MirrorRollbackGuard(rig.connections(), LAB_PROVISIONERS)).listObjections("provision-dc_to", Direction.BACK);
+        return createProbe(new MirrorRollbackGuard(rig.connections(), LAB_PROVISIONERS))
+                .listObjections("provision-dc_to", Direction.BACK);
     }
 
     /**

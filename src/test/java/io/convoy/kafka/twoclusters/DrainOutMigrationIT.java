@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.kafka.brokers.AwaitNewClusterHandler;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.lab.kafkaclients.PairWitness;
@@ -59,7 +59,8 @@ class DrainOutMigrationIT {
     @BeforeAll
     static void startTheSourceAndItsClients() throws Exception {
         KafkaClusterPair.startSource();
-        KafkaClusterPair.createTopic(PairWitness.TOPIC, 3, Map.of("retention.ms", "123456789", "max.message.bytes", "654321"));
+        KafkaClusterPair.createTopic(
+                PairWitness.TOPIC, 3, Map.of("retention.ms", "123456789", "max.message.bytes", "654321"));
         KafkaClusterPair.createTopic("table", 2, Map.of("cleanup.policy", "compact"));
         KafkaClusterPair.createTopic("paid", 1, Map.of());
         sendInOneTransaction("paid", 5);
@@ -91,7 +92,8 @@ class DrainOutMigrationIT {
     @Order(2)
     void aSecondClusterIsFoundedWithTheSameTopics() throws Exception {
         steps.provisionNodes("provision-dc_to");
-        rig.completeStep(new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
+        rig.completeStep(
+                new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
 
         rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
 
@@ -147,7 +149,8 @@ class DrainOutMigrationIT {
         witness.switchProducerTo(DESTINATION.bootstrapServers());
 
         rig.completeStep(handler, step);
-        rig.completeStep(new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
+        rig.completeStep(
+                new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
     }
 
     @Test

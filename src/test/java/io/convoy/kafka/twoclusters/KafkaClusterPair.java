@@ -69,7 +69,8 @@ public final class KafkaClusterPair {
         Map<String, String> settings = sourceSettings();
         settings.putAll(extraSettings);
         TestLab.lab()
-                .defineKafkaCluster(SOURCE.cluster(), SOURCE.withSettings(settings).orders())
+                .defineKafkaCluster(
+                        SOURCE.cluster(), SOURCE.withSettings(settings).orders())
                 .start();
         try (Admin admin = createAdmin(SOURCE)) {
             SecuredListeners.addUser(admin);

@@ -93,7 +93,11 @@ class MirrorKeeperTest {
     @Test
     void ofSeveralWorkersOnlyTheOneThatHasFailedIsRestarted() {
         Cluster shared = KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3);
-        String second = MirrorMakerReconciler.mirrorSettingsOf(shared).workers().get(1).address().orElseThrow();
+        String second = MirrorMakerReconciler.mirrorSettingsOf(shared)
+                .workers()
+                .get(1)
+                .address()
+                .orElseThrow();
         Recorder recorder = new Recorder(new ProvisionState.Present(second));
 
         keeper(recorder, Optional.of(new MirrorFailure("task", second + ":8083/a->b", "out of memory", NOW)))

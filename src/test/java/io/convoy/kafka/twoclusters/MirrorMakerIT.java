@@ -8,10 +8,10 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.kafka.brokers.AwaitNewClusterHandler;
-import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.MirrorFailure;
 import io.convoy.kafka.client.MirrorOffsets;
+import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.MigrationNodes;
@@ -124,7 +124,8 @@ class MirrorMakerIT {
     void aMirrorMakerIsStartedBesideASecondCluster() {
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         steps.provisionNodes("provision-dc_to");
-        rig.completeStep(new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
+        rig.completeStep(
+                new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
         rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
 
         assertThat(PlanSerializer.toYaml(plan))
@@ -162,7 +163,8 @@ class MirrorMakerIT {
 
         assertThat(rig.completeStep(handler, step))
                 .containsExactly("dc_to has everything of dc_from: 1 ACL, 1 quota and 1 SCRAM user");
-        assertThat(side(TO).accessAdmin().readRules()).isEqualTo(side(FROM).accessAdmin().readRules());
+        assertThat(side(TO).accessAdmin().readRules())
+                .isEqualTo(side(FROM).accessAdmin().readRules());
     }
 
     @Test
@@ -246,7 +248,8 @@ class MirrorMakerIT {
     @Test
     @Order(7)
     void producersGoOverAndTheLastRecordIsCopied() {
-        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-type", MakeTopics.class));
+        rig.completeStep(
+                new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-type", MakeTopics.class));
         assertThat(settingsThere("stamped")).containsEntry("message.timestamp.type", "LogAppendTime");
         assertThat(settingsThere("fresh")).containsAllEntriesOf(MirrorSettings.NO_TIMESTAMP_LIMITS);
         witness.switchProducerTo(DESTINATION.bootstrapServers());
@@ -255,8 +258,10 @@ class MirrorMakerIT {
         assertThat(rig.completeStep(mirror(), steps.findStep("mirror-last-records", MirrorTopics.class)))
                 .containsExactly("MirrorMaker has copied all 7 partitions of dc_from to their ends");
 
-        rig.completeStep(new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
-        rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-limits", MakeTopics.class));
+        rig.completeStep(
+                new AwaitWritesHandler(rig.connections()), steps.findStep("arriving-dc_to", AwaitWrites.class));
+        rig.completeStep(
+                new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-limits", MakeTopics.class));
 
         assertThat(settingsThere("fresh")).containsEntry("message.timestamp.before.max.ms", "1000");
         assertThat(scenarios().listLossesOfMirrorRollback()).containsExactly("topic:" + PairWitness.TOPIC);
@@ -305,8 +310,12 @@ class MirrorMakerIT {
     private static Optional<MirrorFailure> findFailureOrProvokeItAgain() throws Exception {
         Optional<MirrorFailure> failure = side(TO).mirrorReader(FROM).findLatestFailure();
         PartitionId partition = new PartitionId(LARGE, 0);
-        long copied = side(TO).mirrorReader(FROM).readOffsets().findCopiedOffset(partition).orElse(0L);
-        if (failure.isEmpty() && copied >= side(FROM).readConsumption().logSpanOf(partition).end()) {
+        long copied = side(TO).mirrorReader(FROM)
+                .readOffsets()
+                .findCopiedOffset(partition)
+                .orElse(0L);
+        if (failure.isEmpty()
+                && copied >= side(FROM).readConsumption().logSpanOf(partition).end()) {
             sendRecordThatTheDestinationRefuses();
         }
         return failure;
@@ -316,8 +325,8 @@ class MirrorMakerIT {
         MirrorOffsets copied = side(TO).mirrorReader(FROM).readOffsets();
         return written.entrySet().stream()
                 .filter(log -> log.getKey().topic().equals(PairWitness.TOPIC))
-                .allMatch(log ->
-                        copied.findCopiedOffset(log.getKey()).orElse(0L) > log.getValue().end());
+                .allMatch(log -> copied.findCopiedOffset(log.getKey()).orElse(0L)
+                        > log.getValue().end());
     }
 
     /** The new cluster asks nobody who is there. */
@@ -353,7 +362,9 @@ class MirrorMakerIT {
     private static MirrorMakerReconciler keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorMakerReconciler(
-                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()), Duration.ofSeconds(20));
+                any -> provisioner,
+                cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()),
+                Duration.ofSeconds(20));
     }
 
     private static LabNode node() {

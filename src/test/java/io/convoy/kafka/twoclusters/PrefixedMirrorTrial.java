@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.brokers.AwaitNewClusterHandler;
 import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabProvisioner;
@@ -57,12 +57,14 @@ class PrefixedMirrorTrial {
         KafkaClusterPair.startSource();
         KafkaClusterPair.createTopic("paid", 1, Map.of());
         send();
-        rig = KafkaRig.withPrefixedMirrorTopics(SOURCE, DESTINATION).withTargetSettings(KafkaClusterPair.targetSettings(Map.of()));
+        rig = KafkaRig.withPrefixedMirrorTopics(SOURCE, DESTINATION)
+                .withTargetSettings(KafkaClusterPair.targetSettings(Map.of()));
         steps = new LabSteps(
                 MirrorMakerPlanBuilder.build(
                         "lab",
                         TwoClusterMigration.observe(
-                                MigrationNodes.of(rig.cluster()), rig.connections().getTopicAdminForSide(rig.cluster(), FROM))),
+                                MigrationNodes.of(rig.cluster()),
+                                rig.connections().getTopicAdminForSide(rig.cluster(), FROM))),
                 rig.cluster());
     }
 
@@ -75,19 +77,23 @@ class PrefixedMirrorTrial {
     @Test
     void aGroupGoesOnInCopiesThatAreCalledAfterTheSource() throws Exception {
         steps.provisionNodes("provision-dc_to");
-        rig.completeStep(new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
+        rig.completeStep(
+                new AwaitNewClusterHandler(rig.connections()), steps.findStep("found-dc_to", FoundCluster.class));
         rig.completeStep(new MakeTopicsHandler(rig.connections()), steps.findStep("make-topics", MakeTopics.class));
         steps.provisionNodes("start-mirror");
         rig.completeStep(
-                new MirrorTopicsHandler(rig.connections(), keeper()), steps.findStep("mirror-last-records", MirrorTopics.class));
+                new MirrorTopicsHandler(rig.connections(), keeper()),
+                steps.findStep("mirror-last-records", MirrorTopics.class));
         commit();
 
         List<String> evidence = rig.completeStep(
-                new TranslateGroupsHandler(rig.connections(), keeper()), steps.findStep("follow-groups", TranslateGroups.class));
+                new TranslateGroupsHandler(rig.connections(), keeper()),
+                steps.findStep("follow-groups", TranslateGroups.class));
 
         System.out.println(evidence);
         assertThat(evidence).singleElement().asString().startsWith("paid: continues in 1 partition");
-        ConsumptionSnapshot there = rig.connections().getTopicAdminForSide(rig.cluster(), TO).readConsumption();
+        ConsumptionSnapshot there =
+                rig.connections().getTopicAdminForSide(rig.cluster(), TO).readConsumption();
         assertThat(there.logSpanOf(new PartitionId(COPY, 0)).end()).isEqualTo(RECORDS);
         assertThat(there.logSpanOf(new PartitionId("paid", 0)).end())
                 .as("what producers will write to")
@@ -127,7 +133,9 @@ class PrefixedMirrorTrial {
     private static MirrorMakerReconciler keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorMakerReconciler(
-                any -> provisioner, cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()), Duration.ofSeconds(20));
+                any -> provisioner,
+                cluster -> MirrorMakerReconciler.readLatestFailure(cluster, rig.connections()),
+                Duration.ofSeconds(20));
     }
 
     private static void send() {

@@ -9,8 +9,8 @@ import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
 import io.convoy.kafka.client.ClientSettings;
-import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.client.KafkaAccessException;
+import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.model.BrokerConfiguration;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,8 @@ class SecurityTest {
         KafkaSecurity plain = new KafkaSecurity(
                 Protocol.SASL_PLAINTEXT, Optional.of(Mechanism.PLAIN), Optional.empty(), Optional.empty());
 
-        Map<String, Object> settings = new ClientSettings(Map.of("CLICKS", "us\\er:" + password + "\n")).buildProperties(way(plain));
+        Map<String, Object> settings =
+                new ClientSettings(Map.of("CLICKS", "us\\er:" + password + "\n")).buildProperties(way(plain));
 
         Password login = new Password((String) settings.get("sasl.jaas.config"));
         assertThat(JaasContext.loadClientContext(Map.of("sasl.jaas.config", login))
@@ -64,7 +65,8 @@ class SecurityTest {
         assertThat(properties.get("old.sasl.jaas.config"))
                 .endsWith(
                         "ScramLoginModule required username=\"${env:CLICKS_USER}\" password=\"${env:CLICKS_PASSWORD}\";");
-        assertThat(MirrorSecuritySettings.buildProviderProperties(properties)).containsEntry("config.providers", "directory,env");
+        assertThat(MirrorSecuritySettings.buildProviderProperties(properties))
+                .containsEntry("config.providers", "directory,env");
         assertThat(new MirrorSecuritySettings(way(SCRAM)).listRequiredSecrets())
                 .containsExactly(
                         "the environment variable CLICKS_PASSWORD",
@@ -86,7 +88,8 @@ class SecurityTest {
 
     @Test
     void aClusterThatLetsEverybodyInAddsNothing() {
-        assertThat(new MirrorSecuritySettings(way(KafkaSecurity.NONE)).buildProperties("old")).isEmpty();
+        assertThat(new MirrorSecuritySettings(way(KafkaSecurity.NONE)).buildProperties("old"))
+                .isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.store.JsonNotes;
+import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.kafka.model.KafkaView;
@@ -13,7 +14,6 @@ import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsClusterFixture;
-import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.kafka.planning.MirrorMakerPlanBuilder;
@@ -42,8 +42,10 @@ public class TwoClustersTest {
 
     @Test
     void whatIsMissingIsMadeBareAndConfiguredThen() {
-        TopicDefinition wanted = new TopicDefinition("payments", 6, 3, Map.of("retention.ms", "5", "min.insync.replicas", "2"));
-        TopicDefinition found = new TopicDefinition("payments", 4, 3, Map.of("retention.ms", "7", "min.insync.replicas", "2"));
+        TopicDefinition wanted =
+                new TopicDefinition("payments", 6, 3, Map.of("retention.ms", "5", "min.insync.replicas", "2"));
+        TopicDefinition found =
+                new TopicDefinition("payments", 4, 3, Map.of("retention.ms", "7", "min.insync.replicas", "2"));
 
         assertThat(TopicDiff.of(List.of(wanted), List.of(), 3).toCreate()).containsExactly(wanted);
         TopicDiff copy = TopicDiff.of(List.of(wanted), List.of(found), 3);
@@ -56,13 +58,16 @@ public class TwoClustersTest {
     void replicasAndWhatMustBeInSyncAreBoundedByTheBrokers() {
         TopicDefinition wanted = new TopicDefinition("payments", 6, 3, Map.of("min.insync.replicas", "2"));
 
-        assertThat(wanted.limitToBrokers(1)).isEqualTo(new TopicDefinition("payments", 6, 1, Map.of("min.insync.replicas", "1")));
-        assertThat(wanted.limitToBrokers(2)).isEqualTo(new TopicDefinition("payments", 6, 2, Map.of("min.insync.replicas", "2")));
+        assertThat(wanted.limitToBrokers(1))
+                .isEqualTo(new TopicDefinition("payments", 6, 1, Map.of("min.insync.replicas", "1")));
+        assertThat(wanted.limitToBrokers(2))
+                .isEqualTo(new TopicDefinition("payments", 6, 2, Map.of("min.insync.replicas", "2")));
     }
 
     @Test
     void aTopicWithTooManyPartitionsIsAConflictAndAnUnknownKeyIsTold() {
-        TopicDefinition wanted = new TopicDefinition("payments", 2, 1, Map.of("message.format.version", "2.8", "a", "1"));
+        TopicDefinition wanted =
+                new TopicDefinition("payments", 2, 1, Map.of("message.format.version", "2.8", "a", "1"));
         TopicDefinition found = new TopicDefinition("payments", 3, 1, Map.of("a", "1"));
 
         TopicDiff copy = TopicDiff.of(List.of(wanted), List.of(found), 1);
@@ -103,13 +108,15 @@ public class TwoClustersTest {
         GroupState reading = new GroupState("app", 1, Set.of(FIRST), Map.of());
         ReadThere step = new ReadThere("old", "new", "", List.of("app"));
         RunNotes notes = JsonNotes.empty();
-        assertThat(AwaitTargetConsumersHandler.findGroupProblems(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
+        assertThat(AwaitTargetConsumersHandler.findGroupProblems(
+                        step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
                 .containsEntry("app", "does not read left");
 
         Subscriptions.recordAssignments(List.of(reading), notes);
         Subscriptions.recordAssignments(List.of(stopped), notes);
 
-        assertThat(AwaitTargetConsumersHandler.findGroupProblems(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
+        assertThat(AwaitTargetConsumersHandler.findGroupProblems(
+                        step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
                 .isEmpty();
     }
 
@@ -140,7 +147,8 @@ public class TwoClustersTest {
         assertThat(GroupCoverage.compare(List.of(here), List.of(new GroupState("app", 1, Set.of(FIRST), Map.of())))
                         .problemsByGroup())
                 .containsExactly(Map.entry("app", "does not read other there"));
-        assertThat(GroupCoverage.compare(List.of(here), List.of(here)).problemsByGroup()).isEmpty();
+        assertThat(GroupCoverage.compare(List.of(here), List.of(here)).problemsByGroup())
+                .isEmpty();
     }
 
     @Test
@@ -152,7 +160,8 @@ public class TwoClustersTest {
 
         assertThat(LeaveGroupsHandler.describeActiveGroups(List.of(idle, reading), List.of(sharing, gone)))
                 .containsOnlyKeys("app", "mails");
-        assertThat(LeaveGroupsHandler.describeActiveGroups(List.of(idle), List.of(gone))).isEmpty();
+        assertThat(LeaveGroupsHandler.describeActiveGroups(List.of(idle), List.of(gone)))
+                .isEmpty();
     }
 
     @Test
@@ -221,7 +230,8 @@ public class TwoClustersTest {
         TopicDefinition offsets = new TopicDefinition("connect-offsets", 25, 3, Map.of("cleanup.policy", "compact"));
         ChangePlan plan = MirrorMakerPlanBuilder.build(
                 "fleet",
-                new TwoClusterMigration(move().nodes(), Optional.of(new SourceState(view, List.of(offsets), seen.consumption()))));
+                new TwoClusterMigration(
+                        move().nodes(), Optional.of(new SourceState(view, List.of(offsets), seen.consumption()))));
 
         assertThat(plan.findings())
                 .extracting(Finding::message)
@@ -231,7 +241,8 @@ public class TwoClustersTest {
 
     @Test
     void aClusterThatNobodyCouldLookAtIsABlockedSketch() {
-        ChangePlan plan = DrainOutPlanBuilder.build("demo-kafka", new TwoClusterMigration(move().nodes(), Optional.empty()));
+        ChangePlan plan =
+                DrainOutPlanBuilder.build("demo-kafka", new TwoClusterMigration(move().nodes(), Optional.empty()));
 
         assertThat(plan.findings())
                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)

@@ -2,8 +2,8 @@ package io.convoy.kafka.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.kafka.zookeeper.EnsembleFork.ForkServer;
 import io.convoy.kafka.zookeeper.EnsembleFork.ForkAction;
+import io.convoy.kafka.zookeeper.EnsembleFork.ForkServer;
 import io.convoy.kafka.zookeeper.EnsembleFork.ForkState;
 import io.convoy.plan.model.PlannedServer;
 import java.util.ArrayList;
@@ -21,13 +21,16 @@ class EnsembleForkTest {
 
     @Test
     void theOthersStopBeforeTheAnchor() {
-        assertThat(next(ForkState.OBSERVES, ForkState.OBSERVES, ForkState.OBSERVES)).isEqualTo(new ForkAction.Stop(server(3)));
-        assertThat(next(ForkState.OBSERVES, ForkState.OBSERVES, ForkState.STOPPED)).isEqualTo(new ForkAction.Stop(server(2)));
+        assertThat(next(ForkState.OBSERVES, ForkState.OBSERVES, ForkState.OBSERVES))
+                .isEqualTo(new ForkAction.Stop(server(3)));
+        assertThat(next(ForkState.OBSERVES, ForkState.OBSERVES, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Stop(server(2)));
     }
 
     @Test
     void theAnchorServesUntilItsRestartAloneCompletesAMajority() {
-        assertThat(next(ForkState.OBSERVES, ForkState.STOPPED, ForkState.STOPPED)).isEqualTo(new ForkAction.Start(server(2)));
+        assertThat(next(ForkState.OBSERVES, ForkState.STOPPED, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Start(server(2)));
         assertThat(next(Set.of(2), ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED))
                 .isEqualTo(new ForkAction.StopAnchor(server(1)));
         assertThat(next(ForkState.OBSERVES)).isEqualTo(new ForkAction.StopAnchor(server(1)));
@@ -35,7 +38,8 @@ class EnsembleForkTest {
 
     @Test
     void aStoppedAnchorStartsFirst() {
-        assertThat(next(ForkState.STOPPED, ForkState.STOPPED, ForkState.STOPPED)).isEqualTo(new ForkAction.Start(server(1)));
+        assertThat(next(ForkState.STOPPED, ForkState.STOPPED, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Start(server(1)));
     }
 
     @Test
@@ -52,8 +56,8 @@ class EnsembleForkTest {
     @Test
     void anEnsembleThatFormedWithoutTheAnchorIsRefused() {
         assertThat(next(Set.of(2), ForkState.OBSERVES, ForkState.VOTES, ForkState.VOTES))
-                .isInstanceOfSatisfying(
-                        ForkAction.Refuse.class, refuse -> assertThat(refuse.reason()).contains("zookeeper-1", "version-2"));
+                .isInstanceOfSatisfying(ForkAction.Refuse.class, refuse -> assertThat(refuse.reason())
+                        .contains("zookeeper-1", "version-2"));
     }
 
     @Test
@@ -69,8 +73,10 @@ class EnsembleForkTest {
 
     @Test
     void nothingIsStoppedWhileTheAnchorLags() {
-        assertThat(next(ForkState.LOOKS, ForkState.OBSERVES, ForkState.OBSERVES)).isInstanceOf(ForkAction.Refuse.class);
-        assertThat(next(ForkState.STOPPED, ForkState.OBSERVES, ForkState.OBSERVES)).isInstanceOf(ForkAction.Refuse.class);
+        assertThat(next(ForkState.LOOKS, ForkState.OBSERVES, ForkState.OBSERVES))
+                .isInstanceOf(ForkAction.Refuse.class);
+        assertThat(next(ForkState.STOPPED, ForkState.OBSERVES, ForkState.OBSERVES))
+                .isInstanceOf(ForkAction.Refuse.class);
     }
 
     @Test
@@ -88,7 +94,8 @@ class EnsembleForkTest {
 
     @Test
     void whatAConvoyThatDiedHadRestartedIsRestartedAgain() {
-        assertThat(next(ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED)).isEqualTo(new ForkAction.Stop(server(2)));
+        assertThat(next(ForkState.OBSERVES, ForkState.LOOKS, ForkState.STOPPED))
+                .isEqualTo(new ForkAction.Stop(server(2)));
         assertThat(next(Set.of(2), ForkState.LOOKS, ForkState.LOOKS, ForkState.STOPPED))
                 .isEqualTo(new ForkAction.Stop(server(1)));
     }

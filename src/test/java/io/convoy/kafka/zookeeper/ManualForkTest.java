@@ -9,8 +9,8 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnusedConnections;
 import io.convoy.kafka.model.PaymentsClusterFixture;
@@ -109,7 +109,8 @@ class ManualForkTest {
     @Test
     void theOrderOfAPlanOfAnEarlierReleaseGivesACompleteFile() {
         assertThat(new ForkOrders().findReconfiguration(step)).isPresent();
-        Map<String, String> files = NodeFiles.render(ForkOrders.buildOrder(PaymentsClusterFixture.cluster(), step, server));
+        Map<String, String> files =
+                NodeFiles.render(ForkOrders.buildOrder(PaymentsClusterFixture.cluster(), step, server));
 
         assertThat(files).containsEntry("myid", "4\n");
         assertThat(files.get("zoo.cfg"))

@@ -32,9 +32,11 @@ class MetadataServersTest {
 
         assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("leader")))
                 .isEqualTo(new ZooKeeperServerState(server, ServerMode.LEADER, Optional.of("3.8.4")));
-        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("observer")).mode())
+        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("observer"))
+                        .mode())
                 .isEqualTo(ServerMode.OBSERVER);
-        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("standalone")).mode())
+        assertThat(ZooKeeperServerState.parse(server, SRVR.formatted("standalone"))
+                        .mode())
                 .isEqualTo(ServerMode.STANDALONE);
         assertThat(ZooKeeperServerState.parse(server, "This ZooKeeper instance is not currently serving requests")
                         .mode())
@@ -87,7 +89,8 @@ class MetadataServersTest {
                 .withAddressOf(Endpoint.parse("[fd00::1]:2181"));
 
         assertThat(config.hostOf(1)).isEqualTo("[fd00:0:0:0:0:0:0:1]");
-        assertThat(config.buildServerEntry(2, Endpoint.parse("[fd00::2]:2181"), "observer").getValue())
+        assertThat(config.buildServerEntry(2, Endpoint.parse("[fd00::2]:2181"), "observer")
+                        .getValue())
                 .isEqualTo("[fd00:0:0:0:0:0:0:2]:2000:3000:observer;[fd00:0:0:0:0:0:0:2]:2181");
     }
 
@@ -104,7 +107,8 @@ class MetadataServersTest {
                 .containsEntry("syncLimit", "7")
                 .containsEntry("dataDir", "/new")
                 .doesNotContainKeys("serverId", "reconfigEnabled");
-        assertThat(settings.listDefaultedLimits()).containsExactly("initLimit", "minSessionTimeout", "maxSessionTimeout");
+        assertThat(settings.listDefaultedLimits())
+                .containsExactly("initLimit", "minSessionTimeout", "maxSessionTimeout");
         assertThat(settings.findBlockers()).isEmpty();
     }
 

@@ -34,7 +34,8 @@ class ObserverCheckTest {
         assertBlocked(with("maxClientCnxns", "60"), "maxClientCnxns is 60, expected 0");
         assertBlocked(with("serverId", "5"), "myid is 5, expected 4");
         assertBlocked(with("server.2", "10.0.0.2:2888:3888:observer"), "voters is [1], expected [1, 2]");
-        assertBlocked(check(ServerMode.STANDALONE, ZooKeeperSettings.REQUIRED_COMMANDS, Map.of()), "mode is standalone");
+        assertBlocked(
+                check(ServerMode.STANDALONE, ZooKeeperSettings.REQUIRED_COMMANDS, Map.of()), "mode is standalone");
     }
 
     @Test

@@ -43,7 +43,8 @@ class PromotionTest {
 
     @Test
     void whoVotesIsWhoLeaves() {
-        PromotionAssessment promotion = PromotionAssessment.fromMembership(new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of()));
+        PromotionAssessment promotion = PromotionAssessment.fromMembership(
+                new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of()));
 
         assertThat(promotion.isPossible()).isTrue();
         assertThat(promotion.oldVoters())
@@ -59,7 +60,9 @@ class PromotionTest {
         EnsembleConfig weighed = EnsembleConfig.parse(LINES + "weight.1=2\nversion=100000000");
 
         assertObjection(new EnsembleMembership(List.of(TWO), BOTH, List.of(CONFIG), List.of()), "10.0.0.2:2181");
-        assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, behind), List.of()), "have reconfiguration enabled");
+        assertObjection(
+                new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, behind), List.of()),
+                "have reconfiguration enabled");
         assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(larger, larger), List.of()), "[7]");
         assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(weighed, weighed), List.of()), "weights");
         assertObjection(new EnsembleMembership(List.of(), BOTH, List.of(CONFIG, CONFIG), List.of("/solr")), "/solr");
@@ -80,9 +83,11 @@ class PromotionTest {
     }
 
     private static void assertObjection(EnsembleMembership seen, String words) {
-        assertThat(PromotionAssessment.fromMembership(seen).blockers()).singleElement().satisfies(objection -> {
-            assertThat(objection.reason()).contains(words);
-            assertThat(objection.remedy()).isNotBlank();
-        });
+        assertThat(PromotionAssessment.fromMembership(seen).blockers())
+                .singleElement()
+                .satisfies(objection -> {
+                    assertThat(objection.reason()).contains(words);
+                    assertThat(objection.remedy()).isNotBlank();
+                });
     }
 }

@@ -28,7 +28,8 @@ class SeparationTest {
 
     @Test
     void aProbeThatWasHeardOnTheOtherSideSpeaksAgainstIt() {
-        assertThat(new SeparationEvidence(OWN, OWN_CONFIG, votes(), ALONE, List.of(new Endpoint("10.0.0.1", 2181))).findProblems())
+        assertThat(new SeparationEvidence(OWN, OWN_CONFIG, votes(), ALONE, List.of(new Endpoint("10.0.0.1", 2181)))
+                        .findProblems())
                 .singleElement()
                 .asString()
                 .contains("10.0.0.1:2181");

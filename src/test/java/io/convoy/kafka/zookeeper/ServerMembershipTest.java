@@ -28,7 +28,8 @@ class ServerMembershipTest {
         PlannedNode voter = new PlannedNode("zk", "r1", Optional.of("zk-1.test"), Optional.empty(), Optional.of(1));
         PlannedNode observer = new PlannedNode("zk", "r1", Optional.of("zk-2.test"), Optional.empty(), Optional.of(2));
 
-        assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(observer, voter))).hasValue(voter);
+        assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(observer, voter)))
+                .hasValue(voter);
         assertThat(ZooKeeperMembership.findVoter(CONFIG, List.of(observer))).isEmpty();
     }
 

@@ -30,7 +30,8 @@ class VotePromotionTest {
         EnsembleConfig now = config(5, 1, 2, 3, 4);
 
         assertThat(next(follow(now), follow(now, 2)))
-                .isEqualTo(new PromotionAction.Change(5, Optional.of("server.5=10.0.0.5:2:3:participant;4"), Optional.empty()));
+                .isEqualTo(new PromotionAction.Change(
+                        5, Optional.of("server.5=10.0.0.5:2:3:participant;4"), Optional.empty()));
     }
 
     @Test
@@ -54,8 +55,8 @@ class VotePromotionTest {
                 member(6, ServerMode.FOLLOWER, BOTH));
 
         assertThat(next(coming, follow(BOTH, 1)))
-                .isInstanceOfSatisfying(
-                        PromotionAction.Wait.class, wait -> assertThat(wait.reason()).contains("10.0.0.5:2181"));
+                .isInstanceOfSatisfying(PromotionAction.Wait.class, wait -> assertThat(wait.reason())
+                        .contains("10.0.0.5:2181"));
     }
 
     @Test
@@ -102,11 +103,11 @@ class VotePromotionTest {
         EnsembleConfig withStranger = config(3, 1, 2, 3, 9);
 
         assertThat(next(follow(withStranger), follow(withStranger, 1)))
-                .isInstanceOfSatisfying(
-                        PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason()).contains("[9]"));
+                .isInstanceOfSatisfying(PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason())
+                        .contains("[9]"));
         assertThat(next(follow(OLD), follow(config(-1), 1)))
-                .isInstanceOfSatisfying(
-                        PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason()).contains("4lw.commands.whitelist"));
+                .isInstanceOfSatisfying(PromotionAction.Refuse.class, refuse -> assertThat(refuse.reason())
+                        .contains("4lw.commands.whitelist"));
     }
 
     @Test
@@ -149,7 +150,8 @@ class VotePromotionTest {
         void run() {
             for (int step = 0; step < 10_000; step++) {
                 turn();
-                PromotionAction next = new VotePromotion(members(old, taken.size()), lines(), members(0, old)).nextAction();
+                PromotionAction next =
+                        new VotePromotion(members(old, taken.size()), lines(), members(0, old)).nextAction();
                 if (next instanceof PromotionAction.Promoted) {
                     return;
                 }
@@ -239,7 +241,8 @@ class VotePromotionTest {
     }
 
     private static ObservedServer member(int id, ServerMode condition, EnsembleConfig config) {
-        return new ObservedServer(new PlannedServer(id, "zookeeper-" + id, "10.0.0." + id + ":2181"), condition, config);
+        return new ObservedServer(
+                new PlannedServer(id, "zookeeper-" + id, "10.0.0." + id + ":2181"), condition, config);
     }
 
     private static Map<String, String> lines() {

@@ -34,7 +34,9 @@ final class ZnodeWriter implements AutoCloseable {
     ZnodeWriter(List<Endpoint> servers, String parent) throws Exception {
         this.parentPath = parent + "/written";
         this.client = new ZooKeeper(
-                servers.stream().map(Endpoint::toString).collect(Collectors.joining(",")), SESSION_TIMEOUT_MILLIS, event -> {});
+                servers.stream().map(Endpoint::toString).collect(Collectors.joining(",")),
+                SESSION_TIMEOUT_MILLIS,
+                event -> {});
         client.create(parentPath, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         thread.start();
     }

@@ -29,8 +29,8 @@ import io.convoy.kafka.sharedcluster.OldClients;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.lab.kafkaclients.KafkaWitness;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabCluster;
@@ -119,7 +119,9 @@ class ZooKeeperMoveIT {
     static void startTheSourceItsNeighbourAndItsClients() {
         TestLab.stopSource();
         discard();
-        TestLab.lab().defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders()).start();
+        TestLab.lab()
+                .defineZooKeeperEnsemble(ENSEMBLE.cluster(), ENSEMBLE.orders())
+                .start();
         TestLab.lab().defineKafkaCluster(SOURCE.cluster(), SOURCE.orders()).start();
         neighbour = TestLab.lab().defineKafkaCluster(NEIGHBOUR.cluster(), NEIGHBOUR.orders());
         neighbour.start();
@@ -156,12 +158,16 @@ class ZooKeeperMoveIT {
     @Test
     @Order(1)
     void newServersObserveAndNewBrokersUseOnlyThem() {
-        rig.completeStep(new CheckPartitionsHandler(rig.connections()), steps.findStep("check-partitions", CheckPartitions.class));
+        rig.completeStep(
+                new CheckPartitionsHandler(rig.connections()),
+                steps.findStep("check-partitions", CheckPartitions.class));
         steps.provisionNodes("provision-zookeeper");
-        assertThat(FourLetterCommands.listAllowedCommands(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
+        assertThat(FourLetterCommands.listAllowedCommands(
+                        ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
                 .as("the source has the default whitelist")
                 .containsExactly("srvr");
-        assertThat(FourLetterCommands.readClientAddresses(ENSEMBLE.endpoints().get(0))).isEmpty();
+        assertThat(FourLetterCommands.readClientAddresses(ENSEMBLE.endpoints().get(0)))
+                .isEmpty();
         assertThat(rig.completeStep(new JoinObserversHandler(), steps.findStep("join-zookeeper", JoinObservers.class)))
                 .anyMatch(line -> line.contains("no critical difference"))
                 .noneMatch(line -> line.startsWith("Other difference"));
@@ -185,7 +191,8 @@ class ZooKeeperMoveIT {
 
     private static List<String> blockers(List<Endpoint> servers, String chroot) {
         KafkaMetadata metadata = new KafkaMetadata(Mode.ZOOKEEPER, servers, Optional.of(chroot), List.of());
-        try (KafkaRig misled = new KafkaRig(SOURCE, DESTINATION, SharedClusterPlanBuilder.STRATEGY, metadata, NEW_SERVERS)) {
+        try (KafkaRig misled =
+                new KafkaRig(SOURCE, DESTINATION, SharedClusterPlanBuilder.STRATEGY, metadata, NEW_SERVERS)) {
             return SharedClusterPlanBuilder.findBlockers(misled.readMigration()).stream()
                     .map(MigrationBlocker::reason)
                     .toList();
@@ -229,8 +236,8 @@ class ZooKeeperMoveIT {
     void aCleaningIsRefusedWhileTheNewServersObserveAndTheSourceIsNotTouched() {
         int before = znodes(ENSEMBLE.endpoints(), "/views");
 
-        Outcome outcome =
-                rig.pollUntil(new CleanMetadataHandler(), steps.findStep("clean-zookeeper", CleanMetadata.class), any -> true);
+        Outcome outcome = rig.pollUntil(
+                new CleanMetadataHandler(), steps.findStep("clean-zookeeper", CleanMetadata.class), any -> true);
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Failed.class, failed -> {
             assertThat(failed.retryable()).isFalse();
@@ -255,7 +262,8 @@ class ZooKeeperMoveIT {
         rig.continueUntil(proof, step, reportsProgress("client unconfigured still sends requests to dc-old-"));
         witness.cutOver(DESTINATION.bootstrapServers());
         rig.continueUntil(proof, step, reportsProgress("running since before").negate());
-        rig.completeStep(new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
+        rig.completeStep(
+                new NameClientsHandler(rig.connections()), steps.findStep("forget-clients", NameClients.class));
         beans.close();
     }
 
@@ -265,7 +273,8 @@ class ZooKeeperMoveIT {
         witness.beginPhase("retirement");
         steps.retireNodes("retire-dc_old");
 
-        rig.completeStep(new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
+        rig.completeStep(
+                new LeaveBrokersHandler(rig.connections()), steps.findStep("leave-dc_old", LeaveBrokers.class));
 
         assertThat(rig.readView().brokers())
                 .extracting(broker -> broker.id().value())
@@ -364,7 +373,8 @@ class ZooKeeperMoveIT {
     private static LabNode server(ForkMetadata step, int number) {
         return TestLab.lab()
                 .directory()
-                .findNode(rig.cluster().name().value(), step.servers().get(number).node())
+                .findNode(
+                        rig.cluster().name().value(), step.servers().get(number).node())
                 .orElseThrow();
     }
 

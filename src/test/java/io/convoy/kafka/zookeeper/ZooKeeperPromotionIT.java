@@ -16,16 +16,16 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.BrokerConfiguration;
-import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.MigrationBlocker;
-import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
+import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.kafka.model.Traffic;
+import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction.Change;
-import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.kafkaclients.TopicLoadSpec;
+import io.convoy.lab.kafkaclients.TopicLoader;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
@@ -96,7 +96,9 @@ class ZooKeeperPromotionIT {
                         "true",
                         "DigestAuthenticationProvider.superDigest",
                         DigestAuthenticationProvider.generateDigest(SUPER)));
-        TestLab.lab().defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders()).start();
+        TestLab.lab()
+                .defineZooKeeperEnsemble(ensemble.cluster(), ensemble.orders())
+                .start();
         rig = rig(Optional.of(secret("right", SUPER)));
         steps = new LabSteps(SharedClusterPlanBuilder.build("lab", move(rig)), rig.cluster());
     }
@@ -141,7 +143,8 @@ class ZooKeeperPromotionIT {
     @Test
     @Order(1)
     void thePlanHandsVotesOverOnlyWhereZooKeeperKnowsTheSuperUserAndForksElsewhere() throws Exception {
-        long before = FourLetterCommands.readMembership(ensemble.endpoints().get(0)).version();
+        long before =
+                FourLetterCommands.readMembership(ensemble.endpoints().get(0)).version();
         assertThat(objections(rig(Optional.of(secret("right", SUPER))))).isEmpty();
         assertThat(objections(rig(Optional.of(secret("wrong", "super:wrong-word")))))
                 .singleElement()
@@ -154,13 +157,17 @@ class ZooKeeperPromotionIT {
                 .contains("NOBODY_HAS_SET_THIS");
         assertThat(tags(rig)).contains("promote-metadata", "leave-servers").doesNotContain("fork-metadata");
         assertThat(tags(rig(Optional.empty()))).contains("fork-metadata").doesNotContain("promote-metadata");
-        assertThat(FourLetterCommands.readMembership(ensemble.endpoints().get(0)).version())
+        assertThat(FourLetterCommands.readMembership(ensemble.endpoints().get(0))
+                        .version())
                 .as("planning changes nothing")
                 .isEqualTo(before);
     }
 
     private static List<MigrationBlocker> objections(KafkaRig rig) {
-        return EnsembleReader.readMigration(rig.cluster()).orElseThrow().promotion().blockers();
+        return EnsembleReader.readMigration(rig.cluster())
+                .orElseThrow()
+                .promotion()
+                .blockers();
     }
 
     private static List<String> tags(KafkaRig rig) {
@@ -176,7 +183,9 @@ class ZooKeeperPromotionIT {
 
         rig.completeStep(new JoinObserversHandler(), steps.findStep("join-zookeeper", JoinObservers.class));
 
-        TestLab.lab().defineKafkaCluster(DESTINATION.cluster(), DESTINATION.orders()).start();
+        TestLab.lab()
+                .defineKafkaCluster(DESTINATION.cluster(), DESTINATION.orders())
+                .start();
     }
 
     @Test
@@ -274,9 +283,10 @@ class ZooKeeperPromotionIT {
                 .contains("127.31.7.1:2181")
                 .contains("still run"));
         // Each joins the new leader anew after the last reconfiguration, in its own time.
-        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        SeparationProbe.readEnsembleState(step.servers(), List.of()).findProblems())
-                .anyMatch(doubt -> doubt.contains("zk_synced_non_voting_followers=3")));
+        await().atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(SeparationProbe.readEnsembleState(step.servers(), List.of())
+                                .findProblems())
+                        .anyMatch(doubt -> doubt.contains("zk_synced_non_voting_followers=3")));
     }
 
     @Test
@@ -296,7 +306,8 @@ class ZooKeeperPromotionIT {
 
     private static int leader(List<PlannedServer> servers) {
         return servers.stream()
-                .filter(server -> FourLetterCommands.readState(server.parsedEndpoint()).hasMode(ServerMode.LEADER))
+                .filter(server ->
+                        FourLetterCommands.readState(server.parsedEndpoint()).hasMode(ServerMode.LEADER))
                 .findFirst()
                 .orElseThrow()
                 .id();

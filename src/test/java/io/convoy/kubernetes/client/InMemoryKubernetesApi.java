@@ -51,12 +51,15 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
 
     public void putResource(Map<String, Object> tree) {
         Resource resource = new Resource(tree);
-        resources.put(resourceKey(resource.textAt("kind").orElseThrow(), resource.namespace(), resource.name()), deepCopy(tree));
+        resources.put(
+                resourceKey(resource.textAt("kind").orElseThrow(), resource.namespace(), resource.name()),
+                deepCopy(tree));
     }
 
     /** Patches a resource, as another Kubernetes client would. */
     public void changeResource(ResourceKind kind, String namespace, String name, Map<String, ?> patch) {
-        applyMergePatch(Objects.requireNonNull(resources.get(resourceKey(kind.kindName(), namespace, name)), name), patch);
+        applyMergePatch(
+                Objects.requireNonNull(resources.get(resourceKey(kind.kindName(), namespace, name)), name), patch);
     }
 
     /** Removes a resource despite its finalizers, as happens when the controllers have finished their cleanup. */
@@ -80,7 +83,8 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
 
     @Override
     public Optional<Resource> find(ResourceKind kind, String namespace, String name) {
-        return Optional.ofNullable(resources.get(resourceKey(kind.kindName(), kind.isNamespaced() ? namespace : "", name)))
+        return Optional.ofNullable(
+                        resources.get(resourceKey(kind.kindName(), kind.isNamespaced() ? namespace : "", name)))
                 .map(tree -> new Resource(deepCopy(tree)));
     }
 
@@ -92,8 +96,8 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
             boolean isInScope = key.startsWith(kind.kindName() + "/")
                     && (namespace.isEmpty() || resource.namespace().equals(namespace));
             if (isInScope
-                    && labels.entrySet().stream()
-                            .allMatch(label -> resource.findLabel(label.getKey()).equals(Optional.of(label.getValue())))) {
+                    && labels.entrySet().stream().allMatch(label -> resource.findLabel(label.getKey())
+                            .equals(Optional.of(label.getValue())))) {
                 matches.add(new Resource(deepCopy(tree)));
             }
         });
@@ -117,7 +121,8 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
             if (resource.textsAt("metadata", "finalizers").isEmpty()) {
                 forceRemove(kind, namespace, name);
             } else {
-                changeResource(kind, namespace, name, Map.of("metadata", Map.of("deletionTimestamp", "2026-01-01T00:00:00Z")));
+                changeResource(
+                        kind, namespace, name, Map.of("metadata", Map.of("deletionTimestamp", "2026-01-01T00:00:00Z")));
             }
         });
     }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.model.Login;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.KubernetesLab;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,8 +78,8 @@ public final class SecretScenarios implements AutoCloseable {
                         "orders/app-missing", "it does not exist",
                         "orders/app-token", "token of a service account",
                         "orders/app-login/passwd", "[password, username]")
-                .forEach((secretPath, remedy) -> assertThatThrownBy(
-                                () -> new CredentialResolver(name -> "").resolveLogin(new SecretReference("kubernetes:" + secretPath)))
+                .forEach((secretPath, remedy) -> assertThatThrownBy(() -> new CredentialResolver(name -> "")
+                                .resolveLogin(new SecretReference("kubernetes:" + secretPath)))
                         .isInstanceOf(CredentialResolver.UnreadableSecretException.class)
                         .hasMessageContaining(remedy)
                         .hasMessageNotContaining("first-password"));

@@ -7,13 +7,13 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
-import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.kubernetes.operators.InMemoryPauseLedger;
+import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
 import io.convoy.plan.model.KubernetesStep.CopySecrets;
@@ -141,8 +141,9 @@ class ClusterStepsTest {
         handler.advance(new DetachCluster(ORDERS), context);
 
         assertThat(handler.advance(new DetachCluster(ORDERS), context)).isInstanceOf(Outcome.Done.class);
-        Resource cluster =
-                sides.target.find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS).orElseThrow();
+        Resource cluster = sides.target
+                .find(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS)
+                .orElseThrow();
         assertThat(cluster.hasValueAt("spec", "externalDatacenters")).isFalse();
         assertThat(cluster.childAt("spec", "cassandra").listAt("datacenters")).hasSize(1);
     }
@@ -157,7 +158,8 @@ class ClusterStepsTest {
                 .isInstanceOf(Outcome.Blocked.class);
         assertThat(old().isBeingDeleted()).isFalse();
 
-        RetireClusterHandler handler = new RetireClusterHandler(sides, new NodeDeletionGuard(List.of(), run -> List.of()));
+        RetireClusterHandler handler =
+                new RetireClusterHandler(sides, new NodeDeletionGuard(List.of(), run -> List.of()));
         handler.advance(step, context);
         assertThat(old().isBeingDeleted()).isTrue();
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Done.class);
@@ -182,16 +184,19 @@ class ClusterStepsTest {
                         ORDERS,
                         "labels",
                         Map.of("cassandra.datastax.com/datacenter", "dc-old"))));
-        ClearClusterHandler handler = new ClearClusterHandler(sides, new OperatorPauseManager(new InMemoryPauseLedger()));
+        ClearClusterHandler handler =
+                new ClearClusterHandler(sides, new OperatorPauseManager(new InMemoryPauseLedger()));
         ClearCluster step = new ClearCluster(ORDERS, List.of("dc-old"));
 
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Waiting.class);
-        assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0")).isPresent();
+        assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0"))
+                .isPresent();
         sides.source.forceRemove(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
         handler.advance(step, context);
 
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Done.class);
-        assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0")).isEmpty();
+        assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0"))
+                .isEmpty();
     }
 
     @Test

@@ -56,7 +56,8 @@ class KubernetesDiscoveryTest {
     @Test
     void whoMayNotSeeKafkaClustersFindsNone() throws IOException {
         put("strimzi-v1.yaml");
-        sides.target.restrictPermissions(permission -> !permission.kind().group().equals("kafka.strimzi.io"));
+        sides.target.restrictPermissions(
+                permission -> !permission.kind().group().equals("kafka.strimzi.io"));
 
         assertThatExceptionOfType(Refusal.class).isThrownBy(() -> discovery.discoverFleet(NEW));
     }

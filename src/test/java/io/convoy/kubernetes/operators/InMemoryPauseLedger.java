@@ -25,14 +25,16 @@ public final class InMemoryPauseLedger implements PauseLedger {
 
     @Override
     public void save(OperatorPause pause) {
-        if (findPauses(pause.deploymentUid()).stream().noneMatch(existing -> existing.run().equals(pause.run()))) {
+        if (findPauses(pause.deploymentUid()).stream()
+                .noneMatch(existing -> existing.run().equals(pause.run()))) {
             pauses.add(pause);
         }
     }
 
     @Override
     public void deletePause(RunId run, String deployment) {
-        pauses.removeIf(pause -> pause.run().equals(run) && pause.deploymentUid().equals(deployment));
+        pauses.removeIf(
+                pause -> pause.run().equals(run) && pause.deploymentUid().equals(deployment));
     }
 
     @Override

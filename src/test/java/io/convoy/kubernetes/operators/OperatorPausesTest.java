@@ -30,9 +30,15 @@ class OperatorPausesTest {
 
     @Test
     void anOperatorGetsBackTheReplicasThatItHad() {
-        assertThat(pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
+        assertThat(pauseManager
+                        .pauseOperator(kubernetes, OPERATOR, first, ORDERS)
+                        .isComplete())
+                .isFalse();
         assertThat(replicas()).isZero();
-        assertThat(pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isTrue();
+        assertThat(pauseManager
+                        .pauseOperator(kubernetes, OPERATOR, first, ORDERS)
+                        .isComplete())
+                .isTrue();
 
         pauseManager.resumeOperator(kubernetes, OPERATOR, first);
 
@@ -45,7 +51,8 @@ class OperatorPausesTest {
         pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
         pauseManager.pauseOperator(kubernetes, OPERATOR, second, CLICKS);
 
-        assertThat(pauseManager.resumeOperator(kubernetes, OPERATOR, first).description()).contains("stays paused for clicks");
+        assertThat(pauseManager.resumeOperator(kubernetes, OPERATOR, first).description())
+                .contains("stays paused for clicks");
         assertThat(replicas()).isZero();
 
         pauseManager.resumeOperator(kubernetes, OPERATOR, second);
@@ -120,7 +127,10 @@ class OperatorPausesTest {
                 Map.of("status", Map.of("replicas", 1)));
         pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS);
 
-        assertThat(pauseManager.pauseOperator(kubernetes, OPERATOR, first, ORDERS).isComplete()).isFalse();
+        assertThat(pauseManager
+                        .pauseOperator(kubernetes, OPERATOR, first, ORDERS)
+                        .isComplete())
+                .isFalse();
     }
 
     private int replicas() {

@@ -56,7 +56,8 @@ class OperatorProbeTest {
     void beforeItIsPausedAndWhenItIsScaledUpAgainItMayRun() {
         assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(0, Direction.FORWARD)))
                 .isEmpty();
-        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(0, Direction.BACK))).isEmpty();
+        assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(0, Direction.BACK)))
+                .isEmpty();
         assertThat(probe.findDrift(InMemoryKubernetesClients.orders(), at(2, Direction.FORWARD)))
                 .isEmpty();
     }

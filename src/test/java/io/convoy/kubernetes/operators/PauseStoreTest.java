@@ -43,9 +43,9 @@ class PauseStoreTest {
 
     @Test
     void onlyOneAtATimeScalesAnOperator() {
-        assertThat(store.tryWithLock(
-                        "operator", () -> CompletableFuture.supplyAsync(() -> store.tryWithLock("operator", () -> "two"))
-                                .get()))
+        assertThat(store.tryWithLock("operator", () -> CompletableFuture.supplyAsync(
+                                () -> store.tryWithLock("operator", () -> "two"))
+                        .get()))
                 .hasValue(java.util.Optional.empty());
     }
 }

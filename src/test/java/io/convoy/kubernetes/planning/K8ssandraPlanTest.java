@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.ring.TopologyYaml;
 import io.convoy.kubernetes.model.Resource;
-import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.ChangePlan;

@@ -52,9 +52,12 @@ class KubernetesFindingsTest {
     void nodesOfAStandardRebuildKeepTheirOptionsAndCanResumeIt() {
         old(Map.of("cassandra", Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", List.of("-Da=b"))))));
         KubernetesMigration migration = new KubernetesMigration(
-                InMemoryKubernetesClients.orders("rebuild: standard,"), move(Resource.EMPTY).snapshot(), Resource.EMPTY);
+                InMemoryKubernetesClients.orders("rebuild: standard,"),
+                move(Resource.EMPTY).snapshot(),
+                Resource.EMPTY);
 
-        Resource datacenter = migration.manifest()
+        Resource datacenter = migration
+                .manifest()
                 .orElseThrow()
                 .listAt("spec", "cassandra", "datacenters")
                 .get(0);
@@ -146,7 +149,8 @@ class KubernetesFindingsTest {
 
         KubernetesMigration migration = move(template);
 
-        assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(migration))).isEmpty();
+        assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(migration)))
+                .isEmpty();
         assertThat(migration.manifestChanges())
                 .contains("cassandra.storageConfig.cassandraDataVolumeClaimSpec.storageClassName: gp3 → premium")
                 .anyMatch(change -> change.startsWith("reaper.autoScheduling"));
@@ -193,7 +197,8 @@ class KubernetesFindingsTest {
 
     @Test
     void neighboursOfTheSameOperatorsAreNamed() {
-        sides.source.putResource(Map.of("kind", "K8ssandraCluster", "metadata", Map.of("name", "clicks", "namespace", "clicks")));
+        sides.source.putResource(
+                Map.of("kind", "K8ssandraCluster", "metadata", Map.of("name", "clicks", "namespace", "clicks")));
 
         assertThat(findings())
                 .anyMatch(finding -> finding.severity() == Severity.WARNING
@@ -249,6 +254,8 @@ class KubernetesFindingsTest {
 
     private KubernetesMigration move(Resource template) {
         return new KubernetesMigration(
-                InMemoryKubernetesClients.orders(), Optional.of(new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders())), template);
+                InMemoryKubernetesClients.orders(),
+                Optional.of(new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders())),
+                template);
     }
 }

@@ -15,17 +15,17 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.RealKubernetesClients;
-import io.convoy.kubernetes.client.ApiErrorPolicy;
-import io.convoy.kubernetes.client.SecretScenarios;
 import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.client.RealKubernetesClients;
+import io.convoy.kubernetes.client.SecretScenarios;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
-import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.kubernetes.operators.InMemoryPauseLedger;
+import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
@@ -141,7 +141,8 @@ class RealKubernetesIT {
         KubernetesMigration migration = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
 
         assertThat(KubernetesFindings.of(migration)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
-        KubernetesSides.KubernetesSide fresh = KubernetesSides.of(orders, kubernetesClients).target();
+        KubernetesSides.KubernetesSide fresh =
+                KubernetesSides.of(orders, kubernetesClients).target();
         Resource manifest = migration.manifest().orElseThrow();
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
@@ -197,20 +198,27 @@ class RealKubernetesIT {
 
     @Test
     void anOperatorIsScaledToZeroAndBack() {
-        KubernetesApi old = KubernetesSides.of(orders, kubernetesClients).source().api();
+        KubernetesApi old =
+                KubernetesSides.of(orders, kubernetesClients).source().api();
         OperatorPauseManager pauseManager = new OperatorPauseManager(new InMemoryPauseLedger());
         RunId run = new RunId(new UUID(1, 2));
 
         pauseManager.pauseOperator(old, OPERATOR, run, orders.name());
-        assertThat(pauseManager.pauseOperator(old, OPERATOR, run, orders.name()).isComplete()).isTrue();
+        assertThat(pauseManager.pauseOperator(old, OPERATOR, run, orders.name()).isComplete())
+                .isTrue();
 
-        assertThat(pauseManager.resumeOperator(old, OPERATOR, run).description()).contains("has 2 replicas again");
+        assertThat(pauseManager.resumeOperator(old, OPERATOR, run).description())
+                .contains("has 2 replicas again");
     }
 
     @Test
     void aStepWaitsForAnApiServerThatIsAwayAndGoesOnWhenItIsBack() {
-        Supplier<Outcome> step = () -> ApiErrorPolicy.runPoll(() -> Outcome.done(
-                KubernetesSides.of(orders, kubernetesClients).source().findCluster().orElseThrow().name()));
+        Supplier<Outcome> step =
+                () -> ApiErrorPolicy.runPoll(() -> Outcome.done(KubernetesSides.of(orders, kubernetesClients)
+                        .source()
+                        .findCluster()
+                        .orElseThrow()
+                        .name()));
 
         lab.oldCluster().stop();
         Outcome meanwhile = step.get();
@@ -241,7 +249,8 @@ class RealKubernetesIT {
         String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: orders}, spec: {nodeName: lab,"
                 + " containers: [{name: a, image: a}]}, status: {podIP: 127.0.0.1}}";
         apply(lab.newCluster().api(), new YAMLMapper().readValue(pod, ObjectNode.class));
-        KubernetesApi api = KubernetesSides.of(orders, kubernetesClients).target().api();
+        KubernetesApi api =
+                KubernetesSides.of(orders, kubernetesClients).target().api();
         byte[] bytes = new byte[20_000];
         new Random(1).nextBytes(bytes);
 
@@ -265,7 +274,7 @@ class RealKubernetesIT {
     private static Outcome askWithTokenFor(Duration life, String kubeconfig) throws IOException {
         String token = lab.oldCluster().issueToken("orders", "mover", life);
         Files.writeString(lab.kubeconfig(), kubeconfig.replaceFirst("token: \"[^\"]*", "token: \"" + token));
-        return ApiErrorPolicy.runPoll(
-                () -> Outcome.done(KubernetesSides.of(orders, kubernetesClients).source().api().version()));
+        return ApiErrorPolicy.runPoll(() -> Outcome.done(
+                KubernetesSides.of(orders, kubernetesClients).source().api().version()));
     }
 }

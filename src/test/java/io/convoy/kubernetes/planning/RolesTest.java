@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.client.InMemoryKubernetesClients;
+import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
@@ -52,7 +52,10 @@ class RolesTest {
         InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
         sides.target.restrictPermissions(permission -> permission.kind() != ResourceKind.CASSANDRA_TASK);
 
-        assertThat(new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders()).target().missingPermissions())
+        assertThat(new KubernetesStateReader(sides)
+                        .readSnapshot(InMemoryKubernetesClients.orders())
+                        .target()
+                        .missingPermissions())
                 .isEmpty();
     }
 

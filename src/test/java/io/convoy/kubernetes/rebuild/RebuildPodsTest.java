@@ -47,12 +47,15 @@ class RebuildPodsTest {
 
     @BeforeAll
     static void makeKeys(@TempDir Path folder) {
-        stores = new TestStores(folder).createSelfSigned("pods", List.of("127.0.0.9")).createSelfSigned("operator", List.of("127.0.0.9"));
+        stores = new TestStores(folder)
+                .createSelfSigned("pods", List.of("127.0.0.9"))
+                .createSelfSigned("operator", List.of("127.0.0.9"));
     }
 
     @BeforeEach
     void serve() throws IOException {
-        sides.addTargetCluster(Map.of("managementApiAuth", Map.of("manual", Map.of("clientSecretName", "client"))), POD);
+        sides.addTargetCluster(
+                Map.of("managementApiAuth", Map.of("manual", Map.of("clientSecretName", "client"))), POD);
         server = HttpsServer.create(new InetSocketAddress(POD, 8080), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(stores.sslContext("pods", "operator")) {
             @Override
@@ -84,7 +87,8 @@ class RebuildPodsTest {
 
     @Test
     void aPodIsAskedAgainOnlyWhenItHasForgottenItsJobOrFailed() throws GeneralSecurityException {
-        sides.putInTarget(ResourceKind.SECRET, "client", Map.of("data", stores.kubernetesSecretData("operator", "pods")));
+        sides.putInTarget(
+                ResourceKind.SECRET, "client", Map.of("data", stores.kubernetesSecretData("operator", "pods")));
         look();
         look();
         assertThat(asked).containsExactly("POST src_dc=dc+old");

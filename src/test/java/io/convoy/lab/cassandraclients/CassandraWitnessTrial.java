@@ -65,13 +65,15 @@ class CassandraWitnessTrial {
     @Test
     void theTableDropperAsksFirstAndIsStoppedByAGuardrailOnly() throws Exception {
         TestLab.source();
-        TableDropper.createSchema(TestLab.operatorClientConfig(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, "dc_old", 3));
+        TableDropper.createSchema(
+                TestLab.operatorClientConfig(), KeyspaceLayout.inDatacenter(TableDropper.KEYSPACE, "dc_old", 3));
         AtomicBoolean allowed = new AtomicBoolean();
         AtomicInteger returned = new AtomicInteger();
         SchemaPermitSource permission =
                 (keyspace, table) -> allowed.get() ? Optional.of(returned::incrementAndGet) : Optional.empty();
 
-        try (TableDropper dropper = TableDropper.start(TestLab.applicationClientConfig(), permission, Duration.ofMillis(200))) {
+        try (TableDropper dropper =
+                TableDropper.start(TestLab.applicationClientConfig(), permission, Duration.ofMillis(200))) {
             await().atMost(Duration.ofMinutes(1)).until(() -> dropper.report().deferred() > 1);
             assertThat(dropper.report().done()).isZero();
             allowed.set(true);
@@ -81,7 +83,9 @@ class CassandraWitnessTrial {
             setDropGuardrail(true);
             dropper.stop();
 
-            assertThat(dropper.report().errors()).as(dropper.report().describe()).isZero();
+            assertThat(dropper.report().errors())
+                    .as(dropper.report().describe())
+                    .isZero();
             assertThat(returned.get()).isEqualTo((int) (dropper.report().created()
                     + dropper.report().done()
                     + dropper.report().refused()));
@@ -93,7 +97,10 @@ class CassandraWitnessTrial {
         TestLab.source();
         List<LoadProgress> heard = new CopyOnWriteArrayList<>();
 
-        DataLoader.load(TestLab.operatorClientConfig(), DataLoadSpec.of("shop", 2, "dc_old", ByteSize.parse("24MiB")), heard::add);
+        DataLoader.load(
+                TestLab.operatorClientConfig(),
+                DataLoadSpec.of("shop", 2, "dc_old", ByteSize.parse("24MiB")),
+                heard::add);
 
         assertThat(heard).last().satisfies(last -> {
             assertThat(last.percent()).isEqualTo(100);

@@ -20,7 +20,11 @@ public final class TestJmx {
     public static void throttleStreams(List<String> addresses, int mebibytesPerSecond) {
         for (String address : addresses) {
             setAttribute(address, "StorageService", "InterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
-            setAttribute(address, "StorageService", "EntireSSTableInterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
+            setAttribute(
+                    address,
+                    "StorageService",
+                    "EntireSSTableInterDCStreamThroughputMebibytesPerSec",
+                    mebibytesPerSecond);
         }
     }
 

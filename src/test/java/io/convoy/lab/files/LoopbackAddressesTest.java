@@ -34,7 +34,8 @@ class LoopbackAddressesTest {
     @Test
     void anUnknownClusterGetsABlockOfItsOwnAndTheSameOneEachTime() {
         String first = new LoopbackAddresses(List.of()).assignAddress("orders", "dc_old", List.of());
-        String taken = new LoopbackAddresses(List.of(node("other", "dc", first))).assignAddress("orders", "dc_old", List.of());
+        String taken =
+                new LoopbackAddresses(List.of(node("other", "dc", first))).assignAddress("orders", "dc_old", List.of());
 
         assertThat(first)
                 .startsWith("127.")

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesCluster;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubernetes;
 import io.convoy.lab.nodes.LabNode;

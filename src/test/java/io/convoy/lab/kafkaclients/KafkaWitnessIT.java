@@ -42,7 +42,8 @@ class KafkaWitnessIT {
             TopicPartition first = new TopicPartition(KafkaWitness.TOPIC, 0);
             answer(admin.deleteRecords(Map.of(first, RecordsToDelete.beforeOffset(5)))
                     .all());
-            somebody.send(new NumberedRecord(1, 7).toProducerRecord(KafkaWitness.TOPIC)).get(2, TimeUnit.MINUTES);
+            somebody.send(new NumberedRecord(1, 7).toProducerRecord(KafkaWitness.TOPIC))
+                    .get(2, TimeUnit.MINUTES);
             KafkaWitnessReport report = witness.stopAndReport();
 
             assertThat(report.faults()).as(report.describe()).isEqualTo(new RecordFaults(5, 0, 1, 0, 0));

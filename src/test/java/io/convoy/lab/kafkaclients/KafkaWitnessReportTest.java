@@ -2,9 +2,9 @@ package io.convoy.lab.kafkaclients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.NumberedRecord;
 import io.convoy.lab.witness.PhaseLatencies;
+import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.RecordFaults;
 import java.util.BitSet;
 import java.util.List;

@@ -50,6 +50,7 @@ public final class ListeningSockets {
             return parts[0] + ":" + port;
         }
         long addressBits = Long.parseLong(parts[0], 16);
-        return "%d.%d.%d.%d:%d".formatted(addressBits & 255, addressBits >> 8 & 255, addressBits >> 16 & 255, addressBits >> 24, port);
+        return "%d.%d.%d.%d:%d"
+                .formatted(addressBits & 255, addressBits >> 8 & 255, addressBits >> 16 & 255, addressBits >> 24, port);
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.lab.kafkaclients;
 
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.servers.LabKafkaClientFactory;
-import io.convoy.lab.witness.ReceivedRecords;
 import io.convoy.lab.witness.ErrorTally;
+import io.convoy.lab.witness.ReceivedRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -111,7 +111,9 @@ public final class PairWitness implements AutoCloseable {
     }
 
     private long countMissing(List<ReceivedRecords> receivedRecords) {
-        return findMissing(receivedRecords).stream().mapToLong(BitSet::cardinality).sum();
+        return findMissing(receivedRecords).stream()
+                .mapToLong(BitSet::cardinality)
+                .sum();
     }
 
     /** Returns, for each partition, the acknowledged record numbers that none of the given readers received. */
@@ -128,7 +130,8 @@ public final class PairWitness implements AutoCloseable {
 
     /** Describes the acknowledged records that the topics lack, to help diagnose a failure. */
     public String describeMissing(List<TopicContents> topics) {
-        return findMissing(topics.stream().map(topic -> topic.receivedRecords).toList()).toString();
+        return findMissing(topics.stream().map(topic -> topic.receivedRecords).toList())
+                .toString();
     }
 
     /** Reads the whole topic now, for a cluster that is about to be deleted. */
@@ -158,7 +161,8 @@ public final class PairWitness implements AutoCloseable {
     /** Stops the witness, and compares what it sent with what the topics hold. */
     public Report stopAndReport(List<TopicContents> topics) {
         stop();
-        List<ReceivedRecords> storedRecords = topics.stream().map(topic -> topic.receivedRecords).toList();
+        List<ReceivedRecords> storedRecords =
+                topics.stream().map(topic -> topic.receivedRecords).toList();
         List<ReceivedRecords> deliveredRecords =
                 consumers.stream().map(WitnessConsumer::delivered).toList();
         long acknowledged = producer.acknowledgedCount();
@@ -171,7 +175,9 @@ public final class PairWitness implements AutoCloseable {
                 storedRecords.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - lost),
                 deliveredRecords.stream().mapToLong(ReceivedRecords::count).sum() - (acknowledged - undelivered),
                 storedRecords.stream().mapToLong(ReceivedRecords::outOfOrder).sum()
-                        + deliveredRecords.stream().mapToLong(ReceivedRecords::outOfOrder).sum(),
+                        + deliveredRecords.stream()
+                                .mapToLong(ReceivedRecords::outOfOrder)
+                                .sum(),
                 errors.count());
     }
 

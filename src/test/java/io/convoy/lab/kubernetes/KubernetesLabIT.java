@@ -51,7 +51,9 @@ class KubernetesLabIT {
 
     private int refusal(Duration life) {
         LabKubernetesClient visitor = api.withToken(cluster.issueToken(NAMESPACE, "visitor", life));
-        return catchThrowableOfType(KubernetesClientException.class, () -> visitor.list(LabResourceKind.POD.namespacePath(NAMESPACE)))
+        return catchThrowableOfType(
+                        KubernetesClientException.class,
+                        () -> visitor.list(LabResourceKind.POD.namespacePath(NAMESPACE)))
                 .getCode();
     }
 
@@ -62,8 +64,10 @@ class KubernetesLabIT {
         cluster.stop();
         cluster.start();
 
-        assertThat(api.get(LabResourceKind.SECRET.objectPath(NAMESPACE, "kept"))).isPresent();
-        assertThat(api.get(LabResourceKind.SECRET.namespacePath(NAMESPACE) + "?watch=true&resourceVersion=1&timeoutSeconds=5")
+        assertThat(api.get(LabResourceKind.SECRET.objectPath(NAMESPACE, "kept")))
+                .isPresent();
+        assertThat(api.get(LabResourceKind.SECRET.namespacePath(NAMESPACE)
+                                + "?watch=true&resourceVersion=1&timeoutSeconds=5")
                         .orElseThrow()
                         .at("/object/code")
                         .asInt())

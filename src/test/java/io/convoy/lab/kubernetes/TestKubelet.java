@@ -30,7 +30,8 @@ public final class TestKubelet implements AutoCloseable {
 
     public TestKubelet(LabKubernetesCluster cluster) {
         api = cluster.api();
-        TestStores keyStores = new TestStores(Path.of("target", "kubelet")).createSelfSigned("kubelet", List.of(ADDRESS));
+        TestStores keyStores =
+                new TestStores(Path.of("target", "kubelet")).createSelfSigned("kubelet", List.of(ADDRESS));
         HttpServerOptions options = new HttpServerOptions()
                 .setSsl(true)
                 .setKeyCertOptions(
@@ -74,8 +75,10 @@ public final class TestKubelet implements AutoCloseable {
                 .onFailure(failure -> webSocket.close())
                 .onSuccess(pod -> {
                     openConnections.incrementAndGet();
-                    webSocket.writeBinaryMessage(Buffer.buffer().appendByte(DATA_CHANNEL).appendUnsignedShortLE(port));
-                    webSocket.writeBinaryMessage(Buffer.buffer().appendByte(ERROR_CHANNEL).appendUnsignedShortLE(port));
+                    webSocket.writeBinaryMessage(
+                            Buffer.buffer().appendByte(DATA_CHANNEL).appendUnsignedShortLE(port));
+                    webSocket.writeBinaryMessage(
+                            Buffer.buffer().appendByte(ERROR_CHANNEL).appendUnsignedShortLE(port));
                     pod.handler(bytes -> webSocket.writeBinaryMessage(
                             Buffer.buffer().appendByte(DATA_CHANNEL).appendBuffer(bytes)));
                     pod.closeHandler(ignored -> {

@@ -20,7 +20,8 @@ class LabClusterTrial {
         LabCluster source = TestLab.source();
 
         for (LabNode node : source.nodes()) {
-            assertThat(new LabCassandraProbe(node.address()).readOperationMode()).hasValue("NORMAL");
+            assertThat(new LabCassandraProbe(node.address()).readOperationMode())
+                    .hasValue("NORMAL");
             assertThat(new LabCassandraProbe(node.address()).readStorageServiceAttribute("LiveNodes"))
                     .hasValueSatisfying(live ->
                             assertThat((List<?>) live).map(Object::toString).containsAll(source.addresses()));
@@ -31,9 +32,10 @@ class LabClusterTrial {
     void noTwoNodesHaveTheSameToken() {
         LabCluster source = TestLab.source();
 
-        Map<?, ?> owners = (Map<?, ?>) new LabCassandraProbe(source.nodes().get(0).address())
-                .readStorageServiceAttribute("TokenToEndpointMap")
-                .orElseThrow();
+        Map<?, ?> owners =
+                (Map<?, ?>) new LabCassandraProbe(source.nodes().get(0).address())
+                        .readStorageServiceAttribute("TokenToEndpointMap")
+                        .orElseThrow();
         for (LabNode node : source.nodes()) {
             assertThat(Collections.frequency(owners.values(), node.address())).isEqualTo(4);
         }
@@ -43,8 +45,9 @@ class LabClusterTrial {
     void aKilledNodeComesBackOnItsData() {
         LabCluster source = TestLab.source();
         LabNode third = source.requireNode("dc-old-3");
-        Object before =
-                new LabCassandraProbe(third.address()).readStorageServiceAttribute("LocalHostId").orElseThrow();
+        Object before = new LabCassandraProbe(third.address())
+                .readStorageServiceAttribute("LocalHostId")
+                .orElseThrow();
 
         third.kill();
         assertThat(third.isRunning()).isFalse();

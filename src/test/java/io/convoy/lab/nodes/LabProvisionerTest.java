@@ -3,8 +3,8 @@ package io.convoy.lab.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
-import io.convoy.lab.files.ServerLaunch;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.ServerLaunch;
 import io.convoy.lab.software.LabHome;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
@@ -65,7 +65,8 @@ class LabProvisionerTest {
         LabNode node = directory().registerNode(order("cassandra"));
         String text = LabFiles.read(node.directory().descriptionFile()).orElseThrow();
 
-        LabFiles.writeAtomically(node.directory().descriptionFile(), text.replaceFirst("\"software\" : \"cassandra\",", ""));
+        LabFiles.writeAtomically(
+                node.directory().descriptionFile(), text.replaceFirst("\"software\" : \"cassandra\",", ""));
 
         assertThat(directory().nodes())
                 .extracting(known -> known.description().software())

@@ -47,7 +47,10 @@ class LabProvisionerTrial {
     }
 
     private static LabNode node() {
-        return TestLab.lab().directory().findNode("provisioned", "provisioned-1").orElseThrow();
+        return TestLab.lab()
+                .directory()
+                .findNode("provisioned", "provisioned-1")
+                .orElseThrow();
     }
 
     private static ProvisionState until(

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.RecordedProcess;
 import io.convoy.lab.software.LabHome;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.LabException;
-import io.convoy.lab.files.ServerLaunch;
-import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.ServerLaunch;
 import io.convoy.lab.servers.ServerCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,8 @@ class ServerProcessIT {
     void aProcessWhoseStarterDiedBeforeWritingItDownIsFoundByItsMark() {
         ProcessHandle started = process.start(WAITING, 1);
         ServerLaunch launch = process.lastLaunch().orElseThrow();
-        LabFiles.writeAtomically(directory.launchFile(), new ServerLaunch(launch.id(), launch.mark(), 1, false, false, null));
+        LabFiles.writeAtomically(
+                directory.launchFile(), new ServerLaunch(launch.id(), launch.mark(), 1, false, false, null));
 
         assertThat(new ServerProcess(directory).findHandle()).hasValue(started);
     }

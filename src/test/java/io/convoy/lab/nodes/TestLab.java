@@ -25,7 +25,8 @@ public final class TestLab {
             Path.of(System.getProperty("it.directory", "target")).toAbsolutePath();
 
     public static final ClusterName CLUSTER = new ClusterName("orders");
-    public static final DatacenterLayout SOURCE = DatacenterLayout.firstDatacenter(CLUSTER.value(), "dc_old", "127.11.1", 3)
+    public static final DatacenterLayout SOURCE = DatacenterLayout.firstDatacenter(
+                    CLUSTER.value(), "dc_old", "127.11.1", 3)
             .withSettings(Map.of("network_authorizer", "CassandraNetworkAuthorizer"));
 
     /** The layout of the target datacenter. Start its nodes with {@link #startTarget} or with the provisioner. */
@@ -76,7 +77,8 @@ public final class TestLab {
     /** Starts the given number of nodes in {@code dc_new}, from 127.11.2.1 upwards, and returns them. */
     public static LabCluster startTarget(int nodes) {
         source();
-        LabCluster target = lab().defineCassandraCluster(CLUSTER, TARGET.orders().subList(0, nodes));
+        LabCluster target =
+                lab().defineCassandraCluster(CLUSTER, TARGET.orders().subList(0, nodes));
         target.start();
         return target;
     }

@@ -2,8 +2,8 @@ package io.convoy.lab.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJars;

@@ -3,8 +3,8 @@ package io.convoy.lab.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJars;
@@ -60,8 +60,8 @@ class KafkaPropertiesTest {
     @Test
     void foundersAreFormattedWithAllOfThemAndJoinersWithNone() {
         List<String> founder = words(FIRST.orders().get(0));
-        List<String> joiner =
-                words(FIRST.additionalDatacenter("dc_new", "127.21.2", 3).orders().get(0));
+        List<String> joiner = words(
+                FIRST.additionalDatacenter("dc_new", "127.21.2", 3).orders().get(0));
 
         assertThat(founder)
                 .last()

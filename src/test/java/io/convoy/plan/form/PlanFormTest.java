@@ -45,7 +45,8 @@ class PlanFormTest {
         String yaml = PlanSerializer.toYaml(SamplePlans.withEveryStepType());
 
         assertThat(PlanSerializer.toYaml(PlanSerializer.fromYaml(yaml))).isEqualTo(yaml);
-        assertThat(PlanSerializer.digestOf(PlanSerializer.fromYaml(yaml))).isEqualTo(PlanSerializer.digestOf(SamplePlans.withEveryStepType()));
+        assertThat(PlanSerializer.digestOf(PlanSerializer.fromYaml(yaml)))
+                .isEqualTo(PlanSerializer.digestOf(SamplePlans.withEveryStepType()));
     }
 
     @Test

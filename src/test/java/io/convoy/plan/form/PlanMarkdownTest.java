@@ -83,7 +83,8 @@ class PlanMarkdownTest {
                 .contains("## Effects on clients")
                 .contains("## What this plan does not protect against")
                 .contains("## Facts this plan relies on")
-                .contains(PlanSerializer.digestOf(SamplePlans.withEveryStepType()).value());
+                .contains(
+                        PlanSerializer.digestOf(SamplePlans.withEveryStepType()).value());
     }
 
     @Test

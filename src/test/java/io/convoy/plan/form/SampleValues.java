@@ -46,7 +46,8 @@ public final class SampleValues {
         if (type instanceof Class<?> record && record.isRecord()) {
             return sampleRecord(record);
         }
-        throw new IllegalArgumentException("Add a sample of " + type + " to SampleValues, so that its serialisation is tested");
+        throw new IllegalArgumentException(
+                "Add a sample of " + type + " to SampleValues, so that its serialisation is tested");
     }
 
     private static Object sampleContainer(ParameterizedType type) {
@@ -61,7 +62,8 @@ public final class SampleValues {
         if (type.getRawType() == Map.class) {
             return Map.of("dc_old", element, "dc_new", element);
         }
-        throw new IllegalArgumentException("Add a sample of " + type + " to SampleValues, so that its serialisation is tested");
+        throw new IllegalArgumentException(
+                "Add a sample of " + type + " to SampleValues, so that its serialisation is tested");
     }
 
     private static Object sampleRecord(Class<?> record) {

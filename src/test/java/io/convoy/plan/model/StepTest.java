@@ -23,7 +23,8 @@ class StepTest {
                         new AwaitWrites("new"),
                         new LeaveClients("old", List.of(), Duration.ofMinutes(1))))
                 .allMatch(Step::waitsForOperator);
-        assertThat(new AwaitQuiet("old", Duration.ofSeconds(10)).waitsForOperator()).isFalse();
+        assertThat(new AwaitQuiet("old", Duration.ofSeconds(10)).waitsForOperator())
+                .isFalse();
     }
 
     @Test

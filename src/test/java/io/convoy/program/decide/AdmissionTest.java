@@ -4,10 +4,10 @@ import static io.convoy.program.decide.ProgramFixtures.NOON;
 import static io.convoy.program.decide.ProgramFixtures.cluster;
 import static io.convoy.program.decide.ProgramFixtures.clusters;
 import static io.convoy.program.decide.ProgramFixtures.findWithholdReason;
+import static io.convoy.program.decide.ProgramFixtures.listStartedClusters;
 import static io.convoy.program.decide.ProgramFixtures.migratedAt;
 import static io.convoy.program.decide.ProgramFixtures.migrating;
 import static io.convoy.program.decide.ProgramFixtures.situation;
-import static io.convoy.program.decide.ProgramFixtures.listStartedClusters;
 import static io.convoy.program.decide.ProgramFixtures.wave;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +30,8 @@ class AdmissionTest {
         ProgramRoster roster =
                 roster("limits: {clusters: 2}\nwaves: [{name: pilot, clusters: [a, b, c]}]", clusters("a", "b", "c"));
 
-        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migrating())));
+        List<AdmissionDecision> decisions =
+                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migrating())));
 
         assertThat(listStartedClusters(decisions)).containsExactly("b");
         assertThat(findWithholdReason("c", decisions).description())
@@ -113,7 +114,8 @@ class AdmissionTest {
                 List.of(),
                 NOON);
 
-        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, paused)).description())
+        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, paused))
+                        .description())
                 .isEqualTo("Its wave pilot is PAUSED: ./convoy wave resume pilot");
     }
 
@@ -125,7 +127,8 @@ class AdmissionTest {
         Hold hold = new Hold(
                 HoldScope.parse("region:aws/us-east-1"), "incident", Optional.of(NOON.plusSeconds(60)), "ada", NOON);
 
-        WithholdReason withholdReason = findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold)));
+        WithholdReason withholdReason =
+                findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold)));
 
         assertThat(withholdReason.description()).isEqualTo("Held (region:aws/us-east-1) by ada: incident");
         assertThat(withholdReason.releaseTime()).contains(NOON.plusSeconds(60));
@@ -151,17 +154,22 @@ class AdmissionTest {
     @Test
     void aClusterWithoutAnApprovedPlanSaysSo() {
         ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
-        ProgramSituation unapproved = situation(roster, Map.of("a", ClusterProgress.notStarted(Optional.of("No approved plan"))));
+        ProgramSituation unapproved =
+                situation(roster, Map.of("a", ClusterProgress.notStarted(Optional.of("No approved plan"))));
 
-        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, unapproved)).description()).isEqualTo("No approved plan");
+        assertThat(findWithholdReason("a", ClusterAdmission.decideAll(roster, unapproved))
+                        .description())
+                .isEqualTo("No approved plan");
     }
 
     @Test
     void aClusterThatSoaksStillCounts() {
-        ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a, b], clusterSoak: PT1H}]", clusters("a", "b"));
+        ProgramRoster roster =
+                roster("waves: [{name: pilot, clusters: [a, b], clusterSoak: PT1H}]", clusters("a", "b"));
 
-        WithholdReason withholdReason =
-                findWithholdReason("b", ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON.minusSeconds(60))))));
+        WithholdReason withholdReason = findWithholdReason(
+                "b",
+                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON.minusSeconds(60))))));
 
         assertThat(withholdReason.kind()).isEqualTo("AT_LIMIT");
         assertThat(withholdReason.releaseTime()).contains(NOON.minusSeconds(60).plus(Duration.ofHours(1)));
@@ -175,7 +183,8 @@ class AdmissionTest {
         List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
         assertThat(listStartedClusters(decisions)).containsExactly("a");
-        assertThat(findWithholdReason("c", decisions).description()).isEqualTo("1 of the 1 pilots of wave one have not moved yet");
+        assertThat(findWithholdReason("c", decisions).description())
+                .isEqualTo("1 of the 1 pilots of wave one have not moved yet");
     }
 
     @Test
@@ -187,10 +196,12 @@ class AdmissionTest {
                   - {name: two, clusters: [b], after: [one]}
                 """, clusters("a", "b"));
 
-        List<AdmissionDecision> before = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migrating())));
-        List<AdmissionDecision> soaking = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON))));
-        List<AdmissionDecision> after =
-                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON.minus(Duration.ofDays(1))))));
+        List<AdmissionDecision> before =
+                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migrating())));
+        List<AdmissionDecision> soaking =
+                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", migratedAt(NOON))));
+        List<AdmissionDecision> after = ClusterAdmission.decideAll(
+                roster, situation(roster, Map.of("a", migratedAt(NOON.minus(Duration.ofDays(1))))));
 
         assertThat(findWithholdReason("b", before).kind()).isEqualTo("WAVE_AFTER");
         assertThat(findWithholdReason("b", soaking).releaseTime()).contains(NOON.plus(Duration.ofDays(1)));
@@ -214,7 +225,8 @@ class AdmissionTest {
         List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
         assertThat(listStartedClusters(decisions)).containsExactly("b", "c");
-        assertThat(findWithholdReason("a", decisions).description()).isEqualTo("It comes after c, which has not started");
+        assertThat(findWithholdReason("a", decisions).description())
+                .isEqualTo("It comes after c, which has not started");
     }
 
     @Test
@@ -226,9 +238,12 @@ class AdmissionTest {
         ProgramSituation borne = new ProgramSituation(
                 failed.clusterProgress(), Map.of("one", new WaveControlState(WaveState.STARTED, 1)), List.of(), NOON);
 
-        assertThat(findWithholdReason("b", ClusterAdmission.decideAll(roster, failed)).kind()).isEqualTo("TOO_MANY_FAILURES");
+        assertThat(findWithholdReason("b", ClusterAdmission.decideAll(roster, failed))
+                        .kind())
+                .isEqualTo("TOO_MANY_FAILURES");
         assertThat(FailureThresholds.findBreaches(roster, failed)).hasSize(1);
-        assertThat(listStartedClusters(ClusterAdmission.decideAll(roster, borne))).containsExactly("b");
+        assertThat(listStartedClusters(ClusterAdmission.decideAll(roster, borne)))
+                .containsExactly("b");
         assertThat(FailureThresholds.findBreaches(roster, borne)).isEmpty();
     }
 
@@ -239,7 +254,8 @@ class AdmissionTest {
                 waves: [{name: one, clusters: [a]}]
                 """, clusters("a"));
 
-        WithholdReason withholdReason = findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())));
+        WithholdReason withholdReason =
+                findWithholdReason("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())));
 
         assertThat(withholdReason.kind()).isEqualTo("CLOSED");
         assertThat(withholdReason.releaseTime()).contains(java.time.Instant.parse("2026-11-20T21:00:00Z"));
@@ -273,15 +289,18 @@ class AdmissionTest {
         ClusterProgress passing = new ClusterProgress(Phase.MOVING, NOON, true, false, Optional.empty());
         ProgramSituation situation = situation(roster, Map.of("a", passing, "b", migrating()));
 
-        assertThat(StepAdmission.checkPointOfNoReturnLimits(roster, situation, roster.members().get(0)))
+        assertThat(StepAdmission.checkPointOfNoReturnLimits(
+                        roster, situation, roster.members().get(0)))
                 .isEmpty();
-        assertThat(StepAdmission.checkPointOfNoReturnLimits(roster, situation, roster.members().get(1)))
+        assertThat(StepAdmission.checkPointOfNoReturnLimits(
+                        roster, situation, roster.members().get(1)))
                 .isPresent();
     }
 
     @Test
     void aClusterThatAWaveNamesIsNotSelectedByAnEarlierOne() {
-        ProgramRoster roster = roster("waves: [{name: one, select: ''}, {name: two, clusters: [a]}]", clusters("a", "b"));
+        ProgramRoster roster =
+                roster("waves: [{name: one, select: ''}, {name: two, clusters: [a]}]", clusters("a", "b"));
 
         assertThat(roster.findMember(new ClusterName("a")).orElseThrow().wave().name())
                 .isEqualTo("two");
@@ -297,11 +316,12 @@ class AdmissionTest {
         WaveControlState early =
                 new WaveControlState(WaveState.STARTED, 0, Optional.of(java.util.Set.of(new ClusterName("early"))));
 
-        List<AdmissionDecision> decisions =
-                ClusterAdmission.decideAll(roster, new ProgramSituation(all.clusterProgress(), Map.of("one", early), List.of(), NOON));
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(
+                roster, new ProgramSituation(all.clusterProgress(), Map.of("one", early), List.of(), NOON));
 
         assertThat(ProgramFixtures.listStartedClusters(decisions)).containsExactly("early");
-        assertThat(ProgramFixtures.findWithholdReason("late", decisions).description()).contains("start the wave again");
+        assertThat(ProgramFixtures.findWithholdReason("late", decisions).description())
+                .contains("start the wave again");
     }
 
     private static ProgramRoster roster(String program, List<SchedulingSubject> fleet) {

@@ -3,9 +3,9 @@ package io.convoy.program.decide;
 import io.convoy.base.ClusterName;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.Wave;
+import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.program.selection.ClusterTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -32,7 +32,8 @@ public final class ProgramFixtures {
         Map<Dimension, Set<String>> valuesByDimension = new HashMap<>();
         valuesByDimension.put(Dimension.FLEET, Set.of("fleet"));
         traits.forEach((dimension, value) -> valuesByDimension.put(dimension, Set.of(value)));
-        return new SchedulingSubject(new ClusterName(name), new ClusterTraits(valuesByDimension), 3, 1L << 30, Duration.ofHours(1));
+        return new SchedulingSubject(
+                new ClusterName(name), new ClusterTraits(valuesByDimension), 3, 1L << 30, Duration.ofHours(1));
     }
 
     static Wave wave(String name, String... clusters) {
@@ -40,10 +41,11 @@ public final class ProgramFixtures {
     }
 
     /** Returns a situation in which every cluster is waiting, unless {@code progressByCluster} has an entry for it. */
-    static ProgramSituation situation(ProgramRoster roster, Map<String, ClusterProgress> progressByCluster, Hold... holds) {
+    static ProgramSituation situation(
+            ProgramRoster roster, Map<String, ClusterProgress> progressByCluster, Hold... holds) {
         List<ClusterProgress> progressList = roster.members().stream()
-                .map(member ->
-                        progressByCluster.getOrDefault(member.cluster().value(), ClusterProgress.notStarted(Optional.empty())))
+                .map(member -> progressByCluster.getOrDefault(
+                        member.cluster().value(), ClusterProgress.notStarted(Optional.empty())))
                 .toList();
         return new ProgramSituation(progressList, allWavesStarted(roster.program()), List.of(holds), NOON);
     }

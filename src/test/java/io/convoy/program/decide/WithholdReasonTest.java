@@ -12,9 +12,11 @@ class WithholdReasonTest {
 
     @Test
     void wordsOfOthersAreKnownAgain() {
-        assertThat(WithholdReason.revealsOtherClusters(held("region:aws/us-east-1").description()))
+        assertThat(WithholdReason.revealsOtherClusters(
+                        held("region:aws/us-east-1").description()))
                 .isTrue();
-        assertThat(WithholdReason.revealsOtherClusters(held("program").description())).isTrue();
+        assertThat(WithholdReason.revealsOtherClusters(held("program").description()))
+                .isTrue();
         assertThat(WithholdReason.revealsOtherClusters(
                         "It is moving, at step 1: " + held("wave:one").description()))
                 .isTrue();
@@ -26,7 +28,8 @@ class WithholdReasonTest {
 
     @Test
     void theClustersOwnAreTold() {
-        assertThat(WithholdReason.revealsOtherClusters(held("cluster:orders").description())).isFalse();
+        assertThat(WithholdReason.revealsOtherClusters(held("cluster:orders").description()))
+                .isFalse();
         assertThat(WithholdReason.revealsOtherClusters(
                         new WithholdReason.Closed(Duration.ofHours(1), Optional.empty()).description()))
                 .isFalse();

@@ -245,7 +245,12 @@ class CalendarFileTest {
                 END:VEVENT
                 """;
 
-        assertThat(read(event).importAsFreezes(Program.EMPTY).freezes().get(0).span().from())
+        assertThat(read(event)
+                        .importAsFreezes(Program.EMPTY)
+                        .freezes()
+                        .get(0)
+                        .span()
+                        .from())
                 .isEqualTo(Instant.parse("2026-12-10T09:00:00Z"));
         assertThatThrownBy(() -> read(event.replace("\"W. Europe Standard Time\"", "Nowhere/Land")))
                 .isInstanceOf(Refusal.class)
@@ -293,11 +298,13 @@ class CalendarFileTest {
                 .hasMessageContaining("timeZone=");
         assertThat(CalendarDefaultZone.determine("X-WR-TIMEZONE:Asia/Tokyo\r\nDTSTART:20261224T100000\r\n"))
                 .isEqualTo(ZoneId.of("Asia/Tokyo"));
-        assertThat(CalendarDefaultZone.determine("DTSTART:20261224T100000Z\r\n")).isEqualTo(ZoneId.of("UTC"));
+        assertThat(CalendarDefaultZone.determine("DTSTART:20261224T100000Z\r\n"))
+                .isEqualTo(ZoneId.of("UTC"));
         assertThat(CalendarDefaultZone.determine("BEGIN:VTIMEZONE\r\nDTSTART:16010101T000000\r\nEND:VTIMEZONE\r\n"))
                 .as("the rules of a zone need none")
                 .isEqualTo(ZoneId.of("UTC"));
-        assertThatThrownBy(() -> CalendarDefaultZone.determine("X-WR-TIMEZONE:Nowhere/Land\r\nDTSTART:20261224T100000\r\n"))
+        assertThatThrownBy(() ->
+                        CalendarDefaultZone.determine("X-WR-TIMEZONE:Nowhere/Land\r\nDTSTART:20261224T100000\r\n"))
                 .isInstanceOf(Refusal.class);
     }
 

@@ -77,7 +77,8 @@ class ProgramFormTest {
     @Test
     void whatBreaksTheTextStandsWhereItIsBroken() {
         Refusal refusal = catchThrowableOfType(
-                Refusal.class, () -> ProgramSerializer.parse("limits: {clusters: 2}\nwaves:\n  - name: a\n   soak: P1D\n"));
+                Refusal.class,
+                () -> ProgramSerializer.parse("limits: {clusters: 2}\nwaves:\n  - name: a\n   soak: P1D\n"));
 
         assertThat(refusal.problems().get(0).line()).isEqualTo(4);
         assertThat(refusal.problems().get(0).message()).startsWith("This is neither YAML nor JSON: ");
@@ -112,7 +113,8 @@ class ProgramFormTest {
     @Test
     void anInventoryIsRecognised() {
         assertThat(catchThrowableOfType(
-                        Refusal.class, () -> ProgramSerializer.parse("apiVersion: convoy/v1\nkind: Inventory\nfleet: x\n")))
+                        Refusal.class,
+                        () -> ProgramSerializer.parse("apiVersion: convoy/v1\nkind: Inventory\nfleet: x\n")))
                 .hasMessageContaining("This is an inventory");
     }
 

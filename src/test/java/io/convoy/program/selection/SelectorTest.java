@@ -25,15 +25,16 @@ class SelectorTest {
     void labelsOfAnyNameAreSelectedWhenTheyStandInQuotes() {
         assertThat(Selector.parse("label:\"cost center\"=CC-1; tier=gold").matches(ORDERS))
                 .isTrue();
-        assertThat(Selector.parse("label:\"Data-Size (TB)\"!=2").matches(ORDERS)).isFalse();
+        assertThat(Selector.parse("label:\"Data-Size (TB)\"!=2").matches(ORDERS))
+                .isFalse();
         assertThat(Selector.parse("tier=gold;label:\"a;b \"\"c\"\"=d\"=e").matches(ORDERS))
                 .isTrue();
     }
 
     @Test
     void valuesWithSeparatorsStandInQuotesToo() {
-        SchedulingSubject odd =
-                ProgramFixtures.cluster("orders", Map.of(Dimension.ofLabel("cost center"), "CC;1,2", Dimension.TEAM, "a\"b"));
+        SchedulingSubject odd = ProgramFixtures.cluster(
+                "orders", Map.of(Dimension.ofLabel("cost center"), "CC;1,2", Dimension.TEAM, "a\"b"));
 
         assertThat(Selector.parse("label:\"cost center\"=\"CC;1,2\"; name=orders")
                         .matches(odd))
@@ -48,7 +49,8 @@ class SelectorTest {
 
     @Test
     void valuesAreComparedAsTheInventoryKeepsThem() {
-        SchedulingSubject there = ProgramFixtures.cluster("orders", Map.of(Dimension.REGION, "aws/us-east-1", Dimension.TIER, "Gold"));
+        SchedulingSubject there =
+                ProgramFixtures.cluster("orders", Map.of(Dimension.REGION, "aws/us-east-1", Dimension.TIER, "Gold"));
 
         assertThat(Selector.parse("region=AWS/us-East-1; name=Orders").matches(there))
                 .isTrue();

@@ -68,7 +68,8 @@ class OpenTimesTest {
         assertThat(cron.findNextOpening(HOUR, Instant.parse("2026-03-28T22:00:00Z")))
                 .as("half past two is skipped: it opens when the clock is put forward")
                 .contains(change);
-        assertThat(clock.findNextOpening(HOUR, Instant.parse("2026-03-28T22:00:00Z"))).contains(change);
+        assertThat(clock.findNextOpening(HOUR, Instant.parse("2026-03-28T22:00:00Z")))
+                .contains(change);
         assertThat(clock.closesAt(change)).contains(Instant.parse("2026-03-29T02:30:00Z"));
     }
 

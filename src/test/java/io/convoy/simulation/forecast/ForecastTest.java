@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.program.selection.ClusterTraits;
 import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import java.time.Duration;
@@ -24,7 +24,8 @@ class ForecastTest {
 
     @Test
     void aProgramOfWhichAClusterNeverStartsNeverEnds() {
-        ProgramRoster roster = ProgramRoster.of(ProgramSerializer.parse("""
+        ProgramRoster roster =
+                ProgramRoster.of(ProgramSerializer.parse("""
                         limits: {rules: [{by: fleet, nodes: 4}]}
                         waves: [{name: small, clusters: [blog]}, {name: large, clusters: [orders]}]
                         """), List.of(cluster("blog", 3), cluster("orders", 12)));
@@ -35,7 +36,8 @@ class ForecastTest {
         assertThat(forecast.end().p50()).isEqualTo(Instant.MAX);
         assertThat(half(forecast, "large")).isEqualTo(Instant.MAX);
         assertThat(half(forecast, "small")).isAfter(NOW).isBefore(NOW.plus(Duration.ofDays(2)));
-        assertThat(DetailedSimulation.of(scenario, 1).unfinishedReasons().get("orders")).contains("raise the limit");
+        assertThat(DetailedSimulation.of(scenario, 1).unfinishedReasons().get("orders"))
+                .contains("raise the limit");
     }
 
     private static Instant half(MonteCarloForecast forecast, String wave) {

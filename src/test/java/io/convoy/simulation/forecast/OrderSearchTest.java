@@ -3,12 +3,12 @@ package io.convoy.simulation.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
 import java.util.List;
@@ -24,7 +24,8 @@ class OrderSearchTest {
     @Test
     void theProgramEndsSooner() {
         assertThat(end(FOUND).lastEnd()).isBefore(end(BEFORE).lastEnd());
-        assertThat(DetailedSimulation.of(Program2023.scenario(FOUND, RandomnessModel.DETERMINISTIC), 1).unfinishedReasons())
+        assertThat(DetailedSimulation.of(Program2023.scenario(FOUND, RandomnessModel.DETERMINISTIC), 1)
+                        .unfinishedReasons())
                 .isEmpty();
     }
 
@@ -43,7 +44,8 @@ class OrderSearchTest {
 
     @Test
     void theSameProgramGivesTheSameOrder() {
-        assertThat(ClusterOrderOptimizer.optimize(BEFORE, FLEET, Program2023.START_TIME)).isEqualTo(FOUND);
+        assertThat(ClusterOrderOptimizer.optimize(BEFORE, FLEET, Program2023.START_TIME))
+                .isEqualTo(FOUND);
     }
 
     private static SimulationResult end(Program program) {

@@ -9,8 +9,8 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.DurationModel;
-import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
@@ -24,18 +24,21 @@ class Program2023Test {
 
     @Test
     void movesTheWholeFleetInNineMonths() {
-        DetailedSimulation expected = DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
+        DetailedSimulation expected =
+                DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
 
         assertThat(expected.unfinishedReasons()).isEmpty();
         assertThat(expected.result().roster().size()).isEqualTo(212);
         assertThat(expected.result().lastEnd()).isBetween(Instant.parse("2023-10-15T00:00:00Z"), NINE_MONTHS_LATER);
-        assertThat(FleetConcurrencyCounter.maxConcurrentClusters(expected.result().roster(), expected.auditActions()))
+        assertThat(FleetConcurrencyCounter.maxConcurrentClusters(
+                        expected.result().roster(), expected.auditActions()))
                 .isBetween(5, 10);
     }
 
     @Test
     void itsCriticalChainLeadsFromTheBeginToTheEnd() {
-        DetailedSimulation expected = DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
+        DetailedSimulation expected =
+                DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
         List<ChainLink> chain = expected.criticalChain();
 
         assertThat(chain.get(0).start()).isBefore(Program2023.START_TIME.plusSeconds(86_400));
@@ -67,13 +70,16 @@ class Program2023Test {
     void whatIfChangesOneThing() {
         Program program = Program2023.program();
 
-        assertThat(ProgramPatcher.applyChange(program, "limits.clusters=12").limits().clusters())
+        assertThat(ProgramPatcher.applyChange(program, "limits.clusters=12")
+                        .limits()
+                        .clusters())
                 .contains(12);
         assertThat(ProgramPatcher.applyChange(program, "freezes=[]").freezes()).isEmpty();
         assertThatThrownBy(() -> ProgramPatcher.applyChange(program, "waves.77.soak=P1D"))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("no '77'");
-        assertThatThrownBy(() -> ProgramPatcher.applyChange(program, "limits.clusters=0")).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> ProgramPatcher.applyChange(program, "limits.clusters=0"))
+                .isInstanceOf(Refusal.class);
     }
 
     @Test

@@ -7,13 +7,13 @@ import io.convoy.audit.AuditEntry;
 import io.convoy.base.Digest;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.history.rules.HistoryReport;
-import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
-import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.RandomPrograms;
 import io.convoy.simulation.run.Scenario;
+import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
 import java.util.List;
@@ -63,8 +63,10 @@ class SimulatedProgramsTest {
     private static boolean endsAsItShould(long seed) {
         try {
             Scenario scenario = RandomPrograms.of(seed);
-            SimulatedAuditLog trail = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
-            SimulationListener both = new CompositeSimulationListener(List.of(trail, new NothingIdle(scenario.roster())));
+            SimulatedAuditLog trail = new SimulatedAuditLog(
+                    scenario.roster(), scenario.randomness().calibration());
+            SimulationListener both =
+                    new CompositeSimulationListener(List.of(trail, new NothingIdle(scenario.roster())));
             SimulationResult result = Simulator.simulate(scenario, seed, both);
             checkLimit(scenario.roster(), trail.actions());
             checkHistory(trail.actions());
@@ -94,7 +96,8 @@ class SimulatedProgramsTest {
     }
 
     private static List<AuditAction> history(Scenario scenario, long seed) {
-        SimulatedAuditLog trail = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
+        SimulatedAuditLog trail =
+                new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
         Simulator.simulate(scenario, seed, trail);
         return trail.actions();
     }

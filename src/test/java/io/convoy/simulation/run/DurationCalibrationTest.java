@@ -26,11 +26,13 @@ class DurationCalibrationTest {
         List<Double> atomic = new ArrayList<>(Collections.nCopies(18, 1.1));
         atomic.addAll(List.of(1.5, 9.0));
 
-        assertThat(DurationCalibration.fromObservedRatios(atomic, atomic).p90Duration(HOUR)).isEqualTo(Duration.ofMinutes(66));
+        assertThat(DurationCalibration.fromObservedRatios(atomic, atomic).p90Duration(HOUR))
+                .isEqualTo(Duration.ofMinutes(66));
 
         atomic.set(0, 1.5);
 
-        assertThat(DurationCalibration.fromObservedRatios(atomic, atomic).p90Duration(HOUR)).isEqualTo(Duration.ofMinutes(90));
+        assertThat(DurationCalibration.fromObservedRatios(atomic, atomic).p90Duration(HOUR))
+                .isEqualTo(Duration.ofMinutes(90));
     }
 
     @Test

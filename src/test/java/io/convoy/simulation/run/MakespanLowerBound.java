@@ -26,7 +26,8 @@ final class MakespanLowerBound {
             if (bounds.stream().anyMatch(bound -> usageOf(bound, member) > bound.max())) {
                 continue;
             }
-            double seconds = scenario.schedules().get(member.place()).expectedDuration().toSeconds();
+            double seconds =
+                    scenario.schedules().get(member.place()).expectedDuration().toSeconds();
             longestMigration = Math.max(longestMigration, seconds);
             for (LimitBound bound : bounds) {
                 for (String value : member.subject().traits().valuesIn(bound.dimension())) {

@@ -24,7 +24,8 @@ public final class Program2023 {
     private Program2023() {}
 
     public static Program program() {
-        return ProgramSerializer.parse(new String(readInventoryFile("program-2023.yaml"), java.nio.charset.StandardCharsets.UTF_8));
+        return ProgramSerializer.parse(
+                new String(readInventoryFile("program-2023.yaml"), java.nio.charset.StandardCharsets.UTF_8));
     }
 
     public static List<SchedulingSubject> fleet(DurationModel durationModel) {
@@ -36,7 +37,8 @@ public final class Program2023 {
     }
 
     public static Scenario scenario(Program program, RandomnessModel randomness) {
-        return Scenario.fromStart(ProgramRoster.of(program, fleet(program.durationModelOrDefault())), START_TIME, randomness);
+        return Scenario.fromStart(
+                ProgramRoster.of(program, fleet(program.durationModelOrDefault())), START_TIME, randomness);
     }
 
     private static byte[] readInventoryFile(String name) {

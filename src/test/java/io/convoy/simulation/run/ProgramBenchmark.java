@@ -3,13 +3,13 @@ package io.convoy.simulation.run;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.form.ProgramSerializer;
-import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.program.selection.ClusterTraits;
-import io.convoy.simulation.forecast.MonteCarloForecast;
 import io.convoy.simulation.forecast.ClusterOrderOptimizer;
+import io.convoy.simulation.forecast.MonteCarloForecast;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,14 +41,18 @@ class ProgramBenchmark {
             ProgramRoster roster = randomRoster(seed, 500);
             Scenario scenario = Scenario.fromStart(roster, START_TIME, RandomnessModel.DETERMINISTIC);
             long bound = MakespanLowerBound.computeSeconds(scenario);
-            longestFirstRatios[seed] = (double) Simulator.simulate(scenario, seed).duration().toSeconds() / bound;
-            List<SchedulingSubject> fleet = roster.members().stream().map(ProgramMember::subject).toList();
+            longestFirstRatios[seed] =
+                    (double) Simulator.simulate(scenario, seed).duration().toSeconds() / bound;
+            List<SchedulingSubject> fleet =
+                    roster.members().stream().map(ProgramMember::subject).toList();
             long cpuNanosBefore = threadCpuNanos();
             Program optimizedProgram = ClusterOrderOptimizer.optimize(roster.program(), fleet, START_TIME);
             millis[seed] = (threadCpuNanos() - cpuNanosBefore) / 1e6;
             ratios[seed] = makespanSeconds(optimizedProgram, fleet) / bound;
             Program programWithoutWindows = roster.program().withWindowsAndFreezes(List.of(), List.of());
-            ratiosWithoutWindows[seed] = makespanSeconds(ClusterOrderOptimizer.optimize(programWithoutWindows, fleet, START_TIME), fleet) / bound;
+            ratiosWithoutWindows[seed] =
+                    makespanSeconds(ClusterOrderOptimizer.optimize(programWithoutWindows, fleet, START_TIME), fleet)
+                            / bound;
         }
         printMedianAndWorst("makespan / lower bound, longest first", longestFirstRatios);
         printMedianAndWorst("makespan / lower bound, the order that was found", ratios);
@@ -57,7 +61,8 @@ class ProgramBenchmark {
     }
 
     private static double makespanSeconds(Program program, List<SchedulingSubject> fleet) {
-        Scenario scenario = Scenario.fromStart(ProgramRoster.of(program, fleet), START_TIME, RandomnessModel.DETERMINISTIC);
+        Scenario scenario =
+                Scenario.fromStart(ProgramRoster.of(program, fleet), START_TIME, RandomnessModel.DETERMINISTIC);
         return Simulator.simulate(scenario, 1).duration().toSeconds();
     }
 
@@ -88,7 +93,9 @@ class ProgramBenchmark {
         Instant p90 = MonteCarloForecast.of(scenario, 1000, 1, () -> {}).end().p90();
         long runsWithinP90 = LongStream.range(0, 1000)
                 .parallel()
-                .filter(seed -> !Simulator.simulate(scenario, 1_000_000 + seed).lastEnd().isAfter(p90))
+                .filter(seed -> !Simulator.simulate(scenario, 1_000_000 + seed)
+                        .lastEnd()
+                        .isAfter(p90))
                 .count();
         System.out.printf("P90 covers %.1f %% of 1,000 other outcomes%n", runsWithinP90 / 10.0);
     }
@@ -111,7 +118,8 @@ class ProgramBenchmark {
     static ProgramRoster randomRoster(long seed, int clusters) {
         SplittableRandom random = new SplittableRandom(seed);
         int clusterLimit = clusters / 25;
-        Program program = ProgramSerializer.parse("""
+        Program program = ProgramSerializer.parse(
+                """
                 limits:
                   clusters: %d
                   rules:
@@ -139,8 +147,12 @@ class ProgramBenchmark {
         int nodes = 3 + (int) (Math.exp(random.nextGaussian()) * 6);
         long bytes = (long) (nodes * (200L << 30) * Math.exp(0.8 * random.nextGaussian()));
         io.convoy.program.selection.DurationModel durationModel = io.convoy.program.selection.DurationModel.DEFAULT;
-        Duration expectedDuration = durationModel.preparationTime().plus(durationModel.estimateStreaming(nodes, bytes)).plus(durationModel.completionTime());
-        return new SchedulingSubject(new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, expectedDuration);
+        Duration expectedDuration = durationModel
+                .preparationTime()
+                .plus(durationModel.estimateStreaming(nodes, bytes))
+                .plus(durationModel.completionTime());
+        return new SchedulingSubject(
+                new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, expectedDuration);
     }
 
     private static long threadCpuNanos() {

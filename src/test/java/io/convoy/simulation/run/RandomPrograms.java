@@ -6,9 +6,9 @@ import io.convoy.program.decide.HoldScope;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
+import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.program.selection.ClusterTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,11 +44,12 @@ public final class RandomPrograms {
             fleet.add(randomCluster(number));
         }
         Program program = ProgramSerializer.parse(randomProgramYaml());
-        FailureModel failureModel =
-                new FailureModel(random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
-        RandomnessModel randomness =
-                new RandomnessModel(random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), failureModel);
-        return Scenario.fromStart(ProgramRoster.of(program, fleet), START_TIME, randomness).withInterventions(randomInterventions());
+        FailureModel failureModel = new FailureModel(
+                random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
+        RandomnessModel randomness = new RandomnessModel(
+                random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), failureModel);
+        return Scenario.fromStart(ProgramRoster.of(program, fleet), START_TIME, randomness)
+                .withInterventions(randomInterventions());
     }
 
     private SchedulingSubject randomCluster(int number) {
@@ -62,7 +63,8 @@ public final class RandomPrograms {
         traits.put(Dimension.ZOOKEEPER, Set.of("zk" + random.nextInt(6)));
         int nodes = 3 + random.nextInt(20);
         long bytes = (1L << 30) * random.nextInt(4000);
-        return new SchedulingSubject(new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, Duration.ofHours(6));
+        return new SchedulingSubject(
+                new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, Duration.ofHours(6));
     }
 
     private String randomProgramYaml() {

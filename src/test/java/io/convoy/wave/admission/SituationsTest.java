@@ -39,7 +39,12 @@ class SituationsTest {
     private final PretendedFleet fleet;
     private final Clock clock;
 
-    SituationsTest(SituationReader situationReader, RosterCache rosterCache, RunStore runs, PretendedFleet fleet, Clock clock) {
+    SituationsTest(
+            SituationReader situationReader,
+            RosterCache rosterCache,
+            RunStore runs,
+            PretendedFleet fleet,
+            Clock clock) {
         this.situationReader = situationReader;
         this.rosterCache = rosterCache;
         this.runs = runs;

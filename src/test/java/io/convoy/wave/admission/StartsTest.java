@@ -61,9 +61,9 @@ class StartsTest {
 
         await().atMost(SOON).until(() -> kinds().equals(List.of("UNREADY", "AT_LIMIT")));
         // One that may start waits for nothing, also in the moment before it does.
-        await().atMost(SOON)
-                .until(() ->
-                        fleet.findRunState(ready.get(1)).filter(RunState::isDriven).isPresent());
+        await().atMost(SOON).until(() -> fleet.findRunState(ready.get(1))
+                .filter(RunState::isDriven)
+                .isPresent());
         assertThat(audit.listEntries(0, 100, Optional.of(ready.get(0).value())))
                 .extracting(entry -> entry.act().act())
                 .contains("run.admitted");
@@ -92,8 +92,8 @@ class StartsTest {
 
         await().during(Duration.ofSeconds(2))
                 .atMost(SOON)
-                .until(() ->
-                        kinds().equals(List.of("HELD")) && fleet.findRunState(cluster).isEmpty());
+                .until(() -> kinds().equals(List.of("HELD"))
+                        && fleet.findRunState(cluster).isEmpty());
         holds.removeHold(scope, ANN);
         await().atMost(SOON).until(() -> fleet.findRunState(cluster).isPresent());
     }
@@ -109,7 +109,8 @@ class StartsTest {
 
         await().atMost(SOON).until(() -> fleet.findRunState(cluster).orElseThrow() instanceof RunState.Paused);
         waves.resumeWave("starting", ANN);
-        await().atMost(SOON).until(() -> fleet.findRunState(cluster).orElseThrow().isDriven());
+        await().atMost(SOON)
+                .until(() -> fleet.findRunState(cluster).orElseThrow().isDriven());
     }
 
     private static void program(String limits, ClusterName... clusters) {

@@ -136,8 +136,8 @@ class StepGuardTest {
     }
 
     private void program(String more) {
-        ProgramCalls.putProgram("waves: [{name: one, clusters: [" + cluster + "]}, {name: two, clusters: [" + other + "]}]\n"
-                        + more)
+        ProgramCalls.putProgram("waves: [{name: one, clusters: [" + cluster + "]}, {name: two, clusters: [" + other
+                        + "]}]\n" + more)
                 .then()
                 .statusCode(200);
     }
@@ -147,7 +147,8 @@ class StepGuardTest {
     }
 
     private Optional<String> kept(ClusterName moving, UpcomingStep upcomingStep) {
-        return inTransaction(() -> guard.findWithholdReason(run(moving, new RunState.Running(0)), upcomingStep, clock.instant()));
+        return inTransaction(
+                () -> guard.findWithholdReason(run(moving, new RunState.Running(0)), upcomingStep, clock.instant()));
     }
 
     private static UpcomingStep next(Step step) {

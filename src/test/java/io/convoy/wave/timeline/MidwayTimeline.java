@@ -7,8 +7,8 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.times.Span;
-import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
@@ -43,10 +43,12 @@ public final class MidwayTimeline {
             simulation.startOf(member).filter(now::isAfter).ifPresent(start -> runStarts.put(member.cluster(), start));
             progressList.add(progressAt(member, simulation, now));
         }
-        ProgramSituation situation = new ProgramSituation(progressList, wholeProgram.initialSituation().waves(), List.of(), now);
-        Scenario remainingProgram = Scenario.fromSituation(roster, situation, wholeProgram.schedules(), RandomnessModel.DEFAULT);
-        SimulationStart simulationStart =
-                new SimulationStart(remainingProgram, Program2023.fleet(Program2023.program().durationModelOrDefault()));
+        ProgramSituation situation = new ProgramSituation(
+                progressList, wholeProgram.initialSituation().waves(), List.of(), now);
+        Scenario remainingProgram =
+                Scenario.fromSituation(roster, situation, wholeProgram.schedules(), RandomnessModel.DEFAULT);
+        SimulationStart simulationStart = new SimulationStart(
+                remainingProgram, Program2023.fleet(Program2023.program().durationModelOrDefault()));
         return new TimelineBuilder(roster, situation, runStarts, Optional.of(simulationStart.forecast(simulationCount)))
                 .build(new Span(now, now.plusSeconds(86_400 * 14)));
     }
@@ -56,7 +58,8 @@ public final class MidwayTimeline {
         if (endTime.isPresent()) {
             return ClusterProgress.of(Phase.SUCCEEDED, endTime.get());
         }
-        return simulation.startOf(member)
+        return simulation
+                .startOf(member)
                 .filter(now::isAfter)
                 .map(start -> ClusterProgress.of(Phase.MOVING, start))
                 .orElseGet(() -> ClusterProgress.notStarted(Optional.empty()));

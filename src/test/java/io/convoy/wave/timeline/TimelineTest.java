@@ -6,8 +6,8 @@ import biweekly.Biweekly;
 import biweekly.ICalendar;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.times.Span;
-import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.wave.service.SimulationStart;
 import io.convoy.wave.timeline.CalendarEntry.Kind;
 import io.convoy.wave.timeline.Timeline.Progress;
@@ -71,9 +71,11 @@ class TimelineTest {
     @Test
     void moreClustersAtOnceEndSoonerAndTheProgramsLinesSayWhatHasChanged() {
         var program = Program2023.program();
-        SimulationStart now =
-                new SimulationStart(Program2023.scenario(program, RandomnessModel.DETERMINISTIC), Program2023.fleet(program.durationModelOrDefault()));
-        var other = ProgramSerializer.parse(ProgramSerializer.toYaml(program).replaceFirst("clusters: \\d+", "clusters: 3"));
+        SimulationStart now = new SimulationStart(
+                Program2023.scenario(program, RandomnessModel.DETERMINISTIC),
+                Program2023.fleet(program.durationModelOrDefault()));
+        var other = ProgramSerializer.parse(
+                ProgramSerializer.toYaml(program).replaceFirst("clusters: \\d+", "clusters: 3"));
 
         Trial trial = Trial.compare(now.forecast(1), now.withProgram(other).forecast(1));
 
