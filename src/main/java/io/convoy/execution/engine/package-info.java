@@ -1,5 +1,5 @@
 /**
- * Polls runs (claim, call the handler, settle) and applies operators' commands to them. Start with {@link RunPoller}
+ * Polls runs (claim, call the handler, settle) and applies operators' commands to them. Start with {@link Runner}
  * and {@link RunService}.
  */
 @NullMarked

@@ -80,9 +80,9 @@ schemaVersions:
   5b0a4e2c-0000-3000-8000-000000000001: [127.1.1.1, 127.1.1.2, 127.1.1.3]
 superusers: [cassandra, operator]
 clients:
-  - {node: 127.1.1.1, client: 127.0.0.1, port: 40112, username: application, driver: "DataStax Java driver", application: "", requests: 5120, superuser: false}
-  - {node: 127.1.1.2, client: 127.0.0.1, port: 40118, username: application, driver: "DataStax Java driver", application: "", requests: 4988, superuser: false}
-clientUsage: {over: PT1M, lately: {}, everything: {}, tools: {names: [], keyspaces: []}}
+  - {node: 127.1.1.1, client: 127.0.0.1, port: 40112, username: application, driver: "DataStax Java driver", application: "", requests: 5120, isSuperuser: false}
+  - {node: 127.1.1.2, client: 127.0.0.1, port: 40118, username: application, driver: "DataStax Java driver", application: "", requests: 4988, isSuperuser: false}
+clientUsage: {interval: PT1M, recentCounts: {}, totalCounts: {}, tools: {namePatterns: [], keyspaces: []}}
 streamsEntireSstables: true
 sizeByKeyspace: {archive: 6MiB, customers: 110MiB, orders: 290MiB, scratch: 1MiB}
 configuration:
