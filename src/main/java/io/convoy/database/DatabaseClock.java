@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class DatabaseClock extends Clock {
 
+    /** An instance whose clock differs from the database's by this much or more runs no scheduled work. */
+    public static final Duration MAX_LOCAL_OFFSET = Duration.ofSeconds(1);
+
     /**
      * The longest round trip that yields a precise sample. A slower sample is used only if the previous one is too old.
      */
@@ -32,7 +35,7 @@ public class DatabaseClock extends Clock {
     private static final Duration MAX_SAMPLE_AGE = Duration.ofSeconds(10);
 
     /** The database's time at the moment when {@link System#nanoTime()} was {@code nanos}. */
-    private record TimeSample(Instant databaseTime, long nanos) {
+    private record TimeSample(Instant databaseTime, long nanos, Duration maxError) {
 
         Instant now() {
             return databaseTime.plusNanos(System.nanoTime() - nanos);
@@ -60,14 +63,26 @@ public class DatabaseClock extends Clock {
      */
     public void synchronize(Instant databaseTime, long requestNanos) {
         long responseNanos = System.nanoTime();
-        TimeSample sample = new TimeSample(databaseTime, requestNanos + (responseNanos - requestNanos) / 2);
+        long halfRoundTrip = (responseNanos - requestNanos) / 2;
+        TimeSample sample = new TimeSample(databaseTime, requestNanos + halfRoundTrip, Duration.ofNanos(halfRoundTrip));
         lastSample.updateAndGet(previous ->
                 shouldReplaceSample(previous, responseNanos - requestNanos, responseNanos) ? sample : previous);
     }
 
-    /** Returns how far the local clock is ahead of the database's clock. The result is negative if it is behind. */
+    /**
+     * Returns how far the local clock is certainly ahead of the database's clock; the result is negative if it is behind.
+     * The error of the measurement is subtracted, so that a slow query or a paused process does not look like a wrong clock.
+     */
     public Duration localClockOffset() {
-        return Duration.between(instant(), Clock.systemUTC().instant());
+        TimeSample last = lastSample.get();
+        TimeSample sample = last == null ? takeFirstSample() : last;
+        Instant earliest = sample.now().minus(sample.maxError());
+        Instant local = Clock.systemUTC().instant();
+        Instant latest = sample.now().plus(sample.maxError());
+        if (local.isBefore(earliest)) {
+            return Duration.between(earliest, local);
+        }
+        return local.isAfter(latest) ? Duration.between(latest, local) : Duration.ZERO;
     }
 
     private static boolean shouldReplaceSample(@Nullable TimeSample previous, long roundTripNanos, long responseNanos) {

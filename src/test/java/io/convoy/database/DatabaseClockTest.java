@@ -36,4 +36,13 @@ class DatabaseClockTest {
 
         assertThat(clock.instant()).isCloseTo(quick, within(5, ChronoUnit.SECONDS));
     }
+
+    @Test
+    void aSlowFirstAnswerIsNotTakenForAWrongClock() {
+        long requestNanos = System.nanoTime() - Duration.ofSeconds(6).toNanos();
+
+        clock.synchronize(Instant.now(), requestNanos);
+
+        assertThat(clock.localClockOffset().abs()).isLessThan(DatabaseClock.MAX_LOCAL_OFFSET);
+    }
 }

@@ -1,6 +1,7 @@
 package io.convoy.execution.scheduler;
 
 import io.convoy.base.DurationText;
+import io.convoy.database.DatabaseClock;
 import java.time.Duration;
 import org.jboss.logging.Logger;
 
@@ -13,7 +14,6 @@ import org.jboss.logging.Logger;
 final class StandbySwitch {
 
     private static final Logger LOG = Logger.getLogger(StandbySwitch.class);
-    private static final Duration MAX_CLOCK_OFFSET = Duration.ofSeconds(1);
 
     private enum Mode {
         NOT_STARTED,
@@ -51,7 +51,7 @@ final class StandbySwitch {
     }
 
     private static Mode selectMode(Duration clockOffset, boolean isOlderReleaseAlive) {
-        if (clockOffset.abs().compareTo(MAX_CLOCK_OFFSET) >= 0) {
+        if (clockOffset.abs().compareTo(DatabaseClock.MAX_LOCAL_OFFSET) >= 0) {
             return Mode.WRONG_CLOCK;
         }
         return isOlderReleaseAlive ? Mode.OLDER_RELEASE_ALIVE : Mode.ACTIVE;

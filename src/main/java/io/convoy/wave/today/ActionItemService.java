@@ -1,6 +1,8 @@
 package io.convoy.wave.today;
 
 import io.convoy.base.ClusterName;
+import io.convoy.base.DurationText;
+import io.convoy.database.DatabaseClock;
 import io.convoy.execution.engine.RunService;
 import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
@@ -15,6 +17,7 @@ import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.today.ActionItem.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,18 +34,21 @@ public class ActionItemService {
     private final PlanService plans;
     private final Subscribers subscribers;
     private final ForbiddenSubscribers forbiddenSubscribers;
+    private final DatabaseClock clock;
 
     ActionItemService(
             WaveReports reports,
             RunService runs,
             PlanService plans,
             Subscribers subscribers,
-            ForbiddenSubscribers forbiddenSubscribers) {
+            ForbiddenSubscribers forbiddenSubscribers,
+            DatabaseClock clock) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
         this.subscribers = subscribers;
         this.forbiddenSubscribers = forbiddenSubscribers;
+        this.clock = clock;
     }
 
     /**
@@ -84,6 +90,7 @@ public class ActionItemService {
                                 .flatMap(run -> runItems.findItem(run, false, Optional.empty()).stream()),
                         new PlanActionItems(plans.findPlannedClusters(), dependencyGraph).listItems(roster, situation),
                         new ProgramActionItems(roster, situation, dependencyGraph).listItems(withheld),
+                        findClockItem(clock.localClockOffset()).stream(),
                         subscribers.listReports().stream()
                                 .flatMap(report ->
                                         findSubscriberItem(
@@ -113,6 +120,23 @@ public class ActionItemService {
                                 + subscriber.reason()),
                         "./convoy get subscribers",
                         subscriber.oldest(),
+                        BlockedWork.NONE));
+    }
+
+    /** Reports that the instance which answers the request runs no scheduled work, because its clock is wrong. */
+    static Optional<ActionItem> findClockItem(Duration localClockOffset) {
+        return Optional.of(localClockOffset.abs())
+                .filter(offset -> offset.compareTo(DatabaseClock.MAX_LOCAL_OFFSET) >= 0)
+                .map(offset -> new ActionItem(
+                        Kind.PROGRAM,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        "Synchronise the clocks of Convoy's machine and its database",
+                        "They differ by " + DurationText.format(offset)
+                                + ", so this instance does not start or continue runs",
+                        "./convoy status",
+                        Optional.empty(),
                         BlockedWork.NONE));
     }
 }
