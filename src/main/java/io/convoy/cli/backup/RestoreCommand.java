@@ -112,8 +112,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 }
                 PostgresProcesses.stopIfRunning(home.databaseDirectory());
                 moveAside(existing, home);
-                Files.move(scratch.home().databaseDirectory(), home.databaseDirectory());
+                // The database comes last, so that it can never start without its audit key.
                 extractAuditFiles(backup, server.auditDirectory());
+                Files.move(scratch.home().databaseDirectory(), home.databaseDirectory());
             }
         }
     }

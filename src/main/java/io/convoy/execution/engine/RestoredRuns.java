@@ -1,6 +1,7 @@
 package io.convoy.execution.engine;
 
 import io.convoy.base.Actor;
+import io.convoy.execution.run.RestoreStop;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,7 +38,7 @@ public class RestoredRuns {
 
     private static String describe(Run run, String backupTime) {
         String reason = run.state().reason();
-        return "Convoy was restored from a backup of " + backupTime + ", and the cluster may have changed since."
+        return RestoreStop.REASON_PREFIX + backupTime + ", and the cluster may have changed since."
                 + " Retry or roll back only if the cluster is still at this step; otherwise abandon the run."
                 + " At the backup the run was " + run.state().word() + (reason.isEmpty() ? "" : ": " + reason);
     }

@@ -3,6 +3,7 @@ package io.convoy.execution.lease;
 import io.convoy.base.ClusterName;
 import io.convoy.execution.lease.LeaseHolders.Holder;
 import io.convoy.execution.lease.LeaseKind.Held;
+import io.convoy.execution.run.RestoreStop;
 import io.convoy.execution.run.RunState;
 import io.convoy.inventory.model.Cluster;
 import jakarta.inject.Singleton;
@@ -49,7 +50,12 @@ public class LeaseReconciler {
     private <T> Optional<String> reconcile(LeaseKind<T> kind, Cluster cluster, Held<T> lease) {
         Optional<Holder> holder = lease.run().flatMap(holders::find);
         if (!isAbandoned(kind, cluster, lease, holder)) {
-            kind.apply(cluster, lease.stored(), holder.flatMap(Holder::position));
+            // After a restore the lease may be outdated: the migration may have finished since the backup.
+            if (holder.map(Holder::state)
+                    .filter(RestoreStop::isStoppedByRestore)
+                    .isEmpty()) {
+                kind.apply(cluster, lease.stored(), holder.flatMap(Holder::position));
+            }
             return Optional.empty();
         }
         String subject = lease.description() + " of cluster " + cluster.name()

@@ -9,6 +9,7 @@ import io.convoy.base.RunId;
 import io.convoy.execution.lease.LeaseHolders.Holder;
 import io.convoy.execution.lease.LeaseKind.Held;
 import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RestoreStop;
 import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
 import io.convoy.inventory.model.Cluster;
@@ -92,6 +93,14 @@ class LeaseReconcilerTest {
 
         holder = Optional.of(new Holder(RUNNING, Optional.of(new Position(plan, 1, RunState.Direction.FORWARD))));
         assertThat(reconcile()).containsExactly("restore a");
+    }
+
+    @Test
+    void theLeaseOfARestoredRunIsKeptButNotAppliedUntilTheRunIsRetried() {
+        assertThat(reconcileIn(RUNNING.needsAttention(RestoreStop.REASON_PREFIX + "yesterday")))
+                .isEmpty();
+        assertThat(reconcileIn(RUNNING.needsAttention("failed"))).containsExactly("apply a");
+        assertThat(reconcileIn(RUNNING)).containsExactly("apply a");
     }
 
     @Test
