@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -74,10 +75,20 @@ final class CheckpointSigningKey {
         Path temporaryFile = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
         try {
             Files.writeString(temporaryFile, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(temporaryFile, file);
+            publishOnce(temporaryFile, file);
         } catch (FileAlreadyExistsException e) {
             // Another instance has stored its key first, and this one uses that key too.
-            Files.delete(temporaryFile);
+        } finally {
+            Files.deleteIfExists(temporaryFile);
+        }
+    }
+
+    /** Creating a link fails atomically if the name exists. A move checks first, so it is used only where the file system has no links. */
+    private static void publishOnce(Path temporaryFile, Path file) throws IOException {
+        try {
+            Files.createLink(file, temporaryFile);
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            Files.move(temporaryFile, file);
         }
     }
 
